@@ -6,13 +6,17 @@
 //   }
 //
 // The names are those of the schema. The type of a member says how it travels and what is checked when it is read: a
-// name, a text, a number, a time, an enumeration (up to `last_of(wire_fields&, Enum)`), a list, or a value with
+// name, a text, a number, a time, an enumeration (up to `last_sent<Enum>`), a list, or a value with
 // fields() of its own. Texts and lists are written in the order of the declaration, so that order is part of the bytes.
+//
+// A struct needs no fields() if its nth member is the nth field. An optional member then has a Bool before its field,
+// or is a duration with -1 for none. `$max` and `$maxItems` in the schema replace the usual limits.
 //
 // It goes through Cap'n Proto's reflection, which looks each name up. That is nothing to an answer for an operator.
 // Commands and records use messages/binding, which is faster: each is digested whenever it is written.
 #pragma once
 
+#include "messages/binding/binding.hpp"
 #include "messages/config/config_wire.hpp"
 #include "messages/types/printable.hpp"
 #include "messages/wire_values.hpp"
@@ -25,6 +29,10 @@
 #include <vector>
 
 namespace troupe {
+
+// Specialize it with the highest enumerator of each enumeration that travels as a number.
+template <class Enum>
+inline constexpr std::nullptr_t last_sent{};
 
 class wire_fields {
 public:
@@ -100,6 +108,23 @@ public:
   }
 
 private:
+  template <class Value>
+  void by_position(Value& value) {
+    const auto all = (in_ ? in_->getSchema() : out_->getSchema()).getFields();
+    unsigned next = 0;
+    const auto name = [&](unsigned at) { return all[at].getProto().getName().cStr(); };
+    binding::for_each_member(value, [&]<class Member>(Member& member) {
+      if constexpr (std::is_same_v<Member, std::optional<duration>>)
+        if (!all[next].getType().isBool()) return unless(duration{-1}, name(next++), member);
+      if constexpr (binding::optional<Member>)
+        ++next, maybe(name(next - 1), name(next), member, binding::limit_of(all[next]));
+      else
+        (*this)(name(next), member, binding::limit_of(all[next]));
+      ++next;
+    });
+    TROUPE_ASSERT(next == all.size(), "the struct has a member for each field");
+  }
+
   bool is_chosen(const char* name) {
     KJ_IF_MAYBE (chosen, in_->which()) return chosen->getProto().getName() == name;
     return false;
@@ -129,10 +154,12 @@ private:
       to.set(at, value.count());
     } else if constexpr (requires { value.bytes; }) {
       set_bytes(to.init(at, list_size(value.bytes)).template as<capnp::Data>(), value.bytes);
-    } else if constexpr (requires { value.text; }) {
+    } else if constexpr (binding::text<Value>) {
       write(to, at, value.text);
-    } else {
+    } else if constexpr (binding::is_ordinal<Value>) {
       to.set(at, value.value);
+    } else {
+      wire_fields(struct_in(to, at)).by_position(value);
     }
   }
   static capnp::DynamicStruct::Builder struct_in(capnp::DynamicStruct::Builder& to, const char* name) {
@@ -156,7 +183,7 @@ private:
     } else if constexpr (std::is_arithmetic_v<Value>) {
       value = from.as<Value>();
     } else if constexpr (std::is_enum_v<Value>) {
-      value = enum_from(from.as<std::uint8_t>(), last_of(*this, value), name);
+      value = enum_from(from.as<std::uint8_t>(), last_sent<Value>, name);
     } else if constexpr (std::is_same_v<Value, stamp>) {
       value = stamp_from(from.as<std::int64_t>());
     } else if constexpr (requires(wire_fields& w) { fields(w, value); }) {
@@ -170,10 +197,12 @@ private:
       value = Value{from.as<typename Value::rep>()};
     } else if constexpr (requires { value.bytes; }) {
       value.bytes = bytes_from<sizeof value.bytes>(from.as<capnp::Data>(), name);
-    } else if constexpr (requires { value.text; }) {
+    } else if constexpr (binding::text<Value>) {
       read(from, value.text, name, config::max_name);
-    } else {
+    } else if constexpr (binding::is_ordinal<Value>) {
       read(from, value.value, name, 0);
+    } else {
+      wire_fields(from.as<capnp::DynamicStruct>(), usual_).by_position(value);
     }
   }
 

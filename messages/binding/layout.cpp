@@ -131,6 +131,13 @@ struct_layout layout_of(capnp::StructSchema schema) {
   return layout;
 }
 
+std::size_t limit_of(capnp::StructSchema::Field field) {
+  for (auto annotation : field.getProto().getAnnotations())
+    if (annotation.getId() == (field.getType().isList() ? max_items_id : max_id))
+      return static_cast<std::size_t>(annotation.getValue().getInt64());
+  return 0;
+}
+
 void write_choice(capnp::AnyStruct::Builder to, const struct_layout& layout, std::size_t field) {
   set_bits(to.getDataSection(), layout.choice_offset.value(), tag_bits, field);
 }

@@ -51,6 +51,8 @@ struct struct_layout {
 };
 
 struct_layout layout_of(capnp::StructSchema schema);
+// The `$maxItems` of a list, or the `$max` of another field; 0 if it has none.
+std::size_t limit_of(capnp::StructSchema::Field field);
 
 // Booleans, integers and enumerations. `to` is freshly initialized.
 void write_number(capnp::AnyStruct::Builder to, const field_layout& field, std::int64_t value);

@@ -16,10 +16,6 @@ static void fields(wire_fields& w, event& x) {
   w("causes", x.causes, max_event_causes);
   typed_fields(w, x);
 }
-static void fields(wire_fields& w, score_line& x) {
-  w("rule", x.rule);
-  w("value", x.value);
-}
 static void fields(wire_fields& w, node_score& x) {
   w("node", x.node);
   w("use", x.use, config::max_name);
@@ -44,13 +40,6 @@ static void fields(wire_fields& w, explanation& x) {
   w("outputs", x.outputs);
   w.maybe("hasCause", "cause", x.cause);
 }
-static void fields(wire_fields& w, change_line& x) {
-  w("kind", x.kind);
-  w("subject", x.subject);
-  w("details", x.details);
-  w("restarts", x.restarts);
-  w("reloads", x.reloads);
-}
 static void fields(wire_fields& w, step_line& x) {
   w("wave", x.wave);
   as_word(w, "kind", x.kind);
@@ -61,16 +50,6 @@ static void fields(wire_fields& w, step_line& x) {
   std::string action(x.action ? name_of(*x.action) : "");
   w("action", action, config::max_name);
   if (w.reads() && !action.empty()) x.action = enum_named<step_action>(action);
-}
-static void fields(wire_fields& w, running_line& x) {
-  w("resource", x.resource);
-  w("node", x.node);
-  w("role", x.role);
-}
-static void fields(wire_fields& w, conflict_line& x) {
-  w("resource", x.resource);
-  w("role", x.role);
-  w("rules", x.rules);
 }
 static void fields(wire_fields& w, ordered& x) {
   troupe::fields(w, x.what);
@@ -104,19 +83,6 @@ static void fields(wire_fields& w, plan_answer& x) {
   if (w.reads() || !x.pair_addresses.empty()) w("pairAddresses", x.pair_addresses);
   w.maybe("hasEffects", "effects", x.effects);
 }
-static void fields(wire_fields& w, version_line& x) {
-  w("version", x.version);
-  w.maybe("hasAt", "at", x.at);
-  w("node", x.node, config::max_name);
-  w("user", x.user);
-  w("note", x.note, command::max_note);
-  w("inForce", x.in_force);
-  w("changes", x.changes);
-}
-static void fields(wire_fields& w, version_list& x) {
-  w("changesLeftOut", x.left_out);
-  w("versions", x.versions);
-}
 static void fields(wire_fields& w, config_answer& x) {
   auto packed = w.reads() ? byte_buffer{} : pack(config::encode(x.configuration));
   w("version", x.version);
@@ -137,31 +103,11 @@ static void fields(wire_fields& w, config_answer& x) {
 
 constexpr std::size_t max_said = 4 * max_shown; // bytes
 
-static void fields(wire_fields& w, actor_line& x) {
-  w("path", x.path);
-  w("kind", x.kind);
-  w("waiting", x.waiting);
-  w("handled", x.handled);
-  w.maybe("isBusy", "busy", x.busy);
-}
-static void fields(wire_fields& w, actor_list& x) {
-  w("actors", x.actors);
-  w("leftOut", x.left_out);
-}
 static void fields(wire_fields& w, passed_line& x) {
   w("number", x.number);
   w("from", x.from, max_said);
   w("what", x.what, max_said);
   w("age", x.age);
-}
-static void fields(wire_fields& w, path_line& x) {
-  w("from", x.from);
-  w("to", x.to);
-  w("datagrams", x.datagrams);
-  w("stream", x.stream);
-  w.unless(duration{-1}, "roundTrip", x.round_trip);
-  w("sent", x.sent);
-  w("lost", x.lost);
 }
 static void fields(wire_fields& w, output_line& x) {
   w("node", x.node);
@@ -197,18 +143,6 @@ static void fields(wire_fields& w, build_line& x) {
   w("node", x.node);
   w("build", x.build, max_build_name);
 }
-static void fields(wire_fields& w, node_facts& x) {
-  w("silent", x.silent, config::max_nodes);
-  w("actors", x.actors);
-  w("passed", x.passed);
-  w("paths", x.paths);
-  w("outputs", x.outputs);
-  w("devices", x.devices);
-  w("leftOut", x.left_out);
-  w("checks", x.checks);
-  w("checkPending", x.check_pending);
-  w("builds", x.builds, config::max_nodes);
-}
 
 // --- answers ---
 
@@ -229,18 +163,22 @@ static void fields(wire_fields& w, backup_data& x) {
   w("secrets", x.secrets, max_all_attributes);
   w("grantedTickets", x.granted_tickets);
 }
-static void fields(wire_fields& w, token_line& x) {
-  w("id", x.id);
-  w("state", x.state);
-  w("grant", x.grant);
-  w("uses", x.uses);
-  w("left", x.left);
-  w("createdBy", x.created_by);
-}
-static void fields(wire_fields& w, waiting& x) {
-  w("unled", x.unled);
-  w("left", x.left);
-}
+
+TROUPE_MEMBER(noted, "noted");
+TROUPE_MEMBER(actor_list, "actors");
+TROUPE_MEMBER(node_status, "status");
+TROUPE_MEMBER(explanation, "explanation");
+TROUPE_MEMBER(plan_answer, "plan");
+TROUPE_MEMBER(attribute_value, "attribute");
+TROUPE_MEMBER(attribute_list, "attributes");
+TROUPE_MEMBER(config_answer, "config");
+TROUPE_MEMBER(backup_data, "backup");
+TROUPE_MEMBER(waiting, "waiting");
+TROUPE_MEMBER(node_facts, "nodeFacts");
+TROUPE_MEMBER(operation_list, "operations");
+TROUPE_MEMBER(operation_preview, "operationPreview");
+TROUPE_MEMBER(outage_list, "outages");
+TROUPE_MEMBER(version_list, "versions");
 
 static bool is(wire_fields& w, failed& x) {
   if (!w.member("failed", x.why, max_said)) return false;
@@ -266,39 +204,6 @@ static bool is(wire_fields& w, event_list& x) {
   if (w.reads()) complete_received(x.events);
   return true;
 }
-static bool is(wire_fields& w, noted&) {
-  return w.member("noted");
-}
-static bool is(wire_fields& w, actor_list& x) {
-  return w.member("actors", x);
-}
-static bool is(wire_fields& w, node_status& x) {
-  return w.member("status", x);
-}
-static bool is(wire_fields& w, explanation& x) {
-  return w.member("explanation", x);
-}
-static bool is(wire_fields& w, plan_answer& x) {
-  return w.member("plan", x);
-}
-static bool is(wire_fields& w, attribute_value& x) {
-  return w.member("attribute", x);
-}
-static bool is(wire_fields& w, attribute_list& x) {
-  return w.member("attributes", x);
-}
-static bool is(wire_fields& w, config_answer& x) {
-  return w.member("config", x);
-}
-static bool is(wire_fields& w, backup_data& x) {
-  return w.member("backup", x);
-}
-static bool is(wire_fields& w, waiting& x) {
-  return w.member("waiting", x);
-}
-static bool is(wire_fields& w, node_facts& x) {
-  return w.member("nodeFacts", x);
-}
 static void fields(wire_fields& w, operation_list& x) {
   embedded_list(w, "lines", x.lines);
   std::vector<operations::record> full;
@@ -310,28 +215,16 @@ static void fields(wire_fields& w, operation_preview& x) {
   embedded(w, "verdict", x.judged);
   w("plan", x.plan);
 }
-static bool is(wire_fields& w, operation_list& x) {
-  return w.member("operations", x);
-}
-static bool is(wire_fields& w, operation_preview& x) {
-  return w.member("operationPreview", x);
-}
 static void fields(wire_fields& w, outage_list& x) {
   outage_list_field(w, "outages", x.outages);
   outage_list_field(w, "resources", x.resources);
   w("hasQuorum", x.has_quorum);
-}
-static bool is(wire_fields& w, outage_list& x) {
-  return w.member("outages", x);
 }
 static bool is(wire_fields& w, token_list& x) {
   return w.member("tokens", x.tokens);
 }
 static bool is(wire_fields& w, evacuation_list& x) {
   return w.member("evacuations", x.items);
-}
-static bool is(wire_fields& w, version_list& x) {
-  return w.member("versions", x);
 }
 
 void fields(wire_fields& w, answer& x) {

@@ -59,7 +59,7 @@ node_status full_status() {
                  stamp{9s}}};
   c.waits = {{resource_name{"vip"}, 3, node_name{"n2"}, console::wait_reason::unclean, "vip on n2 waits"}};
   c.overdue = {
-      {resource_name{"vip"}, 3, node_name{"n2"}, config::action::demote, log_index{38}, stamp{1s}, 20s, 25s, false}};
+      {resource_name{"vip"}, 3, node_name{"n2"}, config::action::demote, log_index{38}, stamp{1s}, 20s, false, 25s}};
   c.proofs = {{node_name{"n1"},
                log_index{8},
                true,

@@ -2,26 +2,8 @@
 #include "messages/command/attribute_forms.hpp"
 #include "messages/console/shared_fields.hpp"
 
-namespace troupe {
-
-inline command::fence_mode last_of(wire_fields&, command::fence_mode) {
-  return command::fence_mode::forced_test;
-}
-
-} // namespace troupe
-
 namespace troupe::console {
 
-static void fields(wire_fields& w, fence& x) {
-  w("target", x.target);
-  w.maybe("isVouched", "vouched", x.vouched);
-  w("note", x.note, command::max_note);
-  w.maybe("hasSite", "site", x.site);
-  w("mode", x.mode);
-}
-static void fields(wire_fields& w, change_terms& x) {
-  w.maybe("hasBasis", "basis", x.basis);
-}
 static void fields(wire_fields& w, change_request& x);
 static void fields(wire_fields& w, ask_plan& x) {
   w.maybe("hasConfiguration", "configuration", x.configuration);
@@ -50,26 +32,24 @@ static void fields(wire_fields& w, ask_preview& x) {
   embedded(w, "what", x.what);
   w("run", x.run);
 }
-static void fields(wire_fields& w, debug_start& x) {
-  w("resource", x.resource);
-  w("node", x.node);
-  w("trace", x.trace);
-}
-static void fields(wire_fields& w, override_stand_in& x) {
-  w("resource", x.resource);
-  w("serves", x.serves);
-  w("dryRun", x.dry_run);
-}
-static void fields(wire_fields& w, reseal& x) {
-  w("name", x.name, command::max_attribute_name);
-  w("sealed", x.sealed, command::max_attribute_value);
-  w("recipient", x.recipient);
-}
 static void fields(wire_fields& w, ask_attribute& x) {
   command::attribute_item item{x.node, x.lasts, x.name, std::nullopt};
   troupe::fields(w, item);
   if (w.reads()) x = {item.node, item.lasts, item.name};
 }
+
+TROUPE_MEMBER(ask_actors, "actors");
+TROUPE_MEMBER(ask_tokens, "tokens");
+TROUPE_MEMBER(ask_evacuations, "evacuations");
+TROUPE_MEMBER(ask_backup, "backup");
+TROUPE_MEMBER(reseal, "reseal");
+TROUPE_MEMBER(ask_versions, "versions");
+TROUPE_MEMBER(fence, "fence");
+TROUPE_MEMBER(ask_attribute, "askAttribute");
+TROUPE_MEMBER(ask_node, "node");
+TROUPE_MEMBER(debug_start, "debugStart");
+TROUPE_MEMBER(override_stand_in, "overrideStandIn");
+TROUPE_MEMBER(ask_preview, "previewOperation");
 
 static bool is(wire_fields& w, ask_status& x) {
   w("withSurvival", x.with_survival);
@@ -81,27 +61,9 @@ static bool is(wire_fields& w, ask_status& x) {
   if (w.reads() || !x.caller.empty()) w("caller", x.caller, max_subject);
   return w.member("status");
 }
-static bool is(wire_fields& w, ask_actors&) {
-  return w.member("actors");
-}
 static bool is(wire_fields& w, ask_attributes& x) {
   w("complete", x.complete);
   return w.member("attributes");
-}
-static bool is(wire_fields& w, ask_tokens&) {
-  return w.member("tokens");
-}
-static bool is(wire_fields& w, ask_evacuations&) {
-  return w.member("evacuations");
-}
-static bool is(wire_fields& w, ask_backup&) {
-  return w.member("backup");
-}
-static bool is(wire_fields& w, reseal& x) {
-  return w.member("reseal", x);
-}
-static bool is(wire_fields& w, ask_versions&) {
-  return w.member("versions");
 }
 static bool is(wire_fields& w, ask_history& x) {
   w("subjects", x.filter.subjects);
@@ -116,9 +78,6 @@ static bool is(wire_fields& w, ask_history& x) {
 static bool is(wire_fields& w, init& x) {
   return w.member("init", x.configuration);
 }
-static bool is(wire_fields& w, fence& x) {
-  return w.member("fence", x);
-}
 static bool is(wire_fields& w, ask_why& x) {
   return w.member("why", x.subject, config::max_name);
 }
@@ -127,9 +86,6 @@ static bool is(wire_fields& w, ask_plan& x) {
   if (!w.member("plan", x)) return false;
   w.maybe("hasTerms", "terms", x.terms);
   return true;
-}
-static bool is(wire_fields& w, ask_attribute& x) {
-  return w.member("askAttribute", x);
 }
 static bool is(wire_fields& w, note_attribute& x) {
   w("dampen", x.dampen);
@@ -140,20 +96,8 @@ static bool is(wire_fields& w, ask_config& x) {
   if (w.reads() || !x.caller.empty()) w("caller", x.caller, max_subject);
   return w.member("configOf", x.version) || w.member("config");
 }
-static bool is(wire_fields& w, ask_node& x) {
-  return w.member("node", x);
-}
-static bool is(wire_fields& w, debug_start& x) {
-  return w.member("debugStart", x);
-}
-static bool is(wire_fields& w, override_stand_in& x) {
-  return w.member("overrideStandIn", x);
-}
 static bool is(wire_fields& w, ask_operations& x) {
   return w.member("operations", x.id);
-}
-static bool is(wire_fields& w, ask_preview& x) {
-  return w.member("previewOperation", x);
 }
 static bool is(wire_fields& w, watch& x) {
   w("withoutSurvival", x.without_survival);

@@ -17,44 +17,43 @@
 // Beside wire_fields, which finds them so.
 namespace troupe {
 
-inline reason last_of(wire_fields&, reason) {
-  return reason::formation;
-}
-inline refusal last_of(wire_fields&, refusal) {
-  return last_refusal;
-}
-inline config::role last_of(wire_fields&, config::role) {
-  return config::role::promoted;
-}
-inline config::action last_of(wire_fields&, config::action) {
-  return config::action::demote;
-}
-inline config::fencing_policy last_of(wire_fields&, config::fencing_policy) {
-  return config::fencing_policy::off;
-}
-inline config::no_quorum_policy last_of(wire_fields&, config::no_quorum_policy) {
-  return config::no_quorum_policy::freeze;
-}
-inline command::directive_kind last_of(wire_fields&, command::directive_kind) {
-  return command::last_directive;
-}
-inline command::origin_kind last_of(wire_fields&, command::origin_kind) {
-  return command::last_origin_kind;
-}
-inline command::evacuation_state last_of(wire_fields&, command::evacuation_state) {
-  return command::evacuation_state::cleared;
-}
+#define TROUPE_LAST(...)                                                                                               \
+  template <>                                                                                                          \
+  inline constexpr auto last_sent<std::remove_const_t<decltype(__VA_ARGS__)>> = __VA_ARGS__
+TROUPE_LAST(reason::formation);
+TROUPE_LAST(last_refusal);
+TROUPE_LAST(config::role::promoted);
+TROUPE_LAST(config::action::demote);
+TROUPE_LAST(config::fencing_policy::off);
+TROUPE_LAST(config::no_quorum_policy::freeze);
+TROUPE_LAST(command::last_directive);
+TROUPE_LAST(command::last_origin_kind);
+TROUPE_LAST(command::evacuation_state::cleared);
+TROUPE_LAST(command::node_role::light);
+TROUPE_LAST(command::token_state::used);
+TROUPE_LAST(console::about::build);
+TROUPE_LAST(console::check_task::stability);
+TROUPE_LAST(console::check_kind::monitor);
+TROUPE_LAST(console::check_result::failed);
+TROUPE_LAST(console::status_scope::records);
+TROUPE_LAST(console::part::leader);
+TROUPE_LAST(console::start_effect::overrides_configuration);
+TROUPE_LAST(console::rejection_kind::other_cluster);
+TROUPE_LAST(console::standing::learner);
+TROUPE_LAST(console::presence::left);
+TROUPE_LAST(console::phase::unknown);
+TROUPE_LAST(console::severity::remark);
+TROUPE_LAST(console::urgency::notice);
+TROUPE_LAST(console::service_state::not_promoted);
+TROUPE_LAST(console::change_kind::changed);
+TROUPE_LAST(command::fence_mode::forced_test);
+#undef TROUPE_LAST
+
 inline void fields(wire_fields& w, command::evacuation& x) {
   w("node", x.node);
   w("fenced", x.fenced);
   w("state", x.state);
   w("problem", x.problem);
-}
-inline command::node_role last_of(wire_fields&, command::node_role) {
-  return command::node_role::light;
-}
-inline command::token_state last_of(wire_fields&, command::token_state) {
-  return command::token_state::used;
 }
 inline void fields(wire_fields& w, command::token_grant& x) {
   w("role", x.role);
@@ -62,63 +61,10 @@ inline void fields(wire_fields& w, command::token_grant& x) {
   w("maxUses", x.max_uses);
   if (w.reads() || x.is_for_api()) w("api", x.api);
 }
-inline console::about last_of(wire_fields&, console::about) {
-  return console::about::build;
-}
-inline console::check_task last_of(wire_fields&, console::check_task) {
-  return console::check_task::stability;
-}
-inline console::check_kind last_of(wire_fields&, console::check_kind) {
-  return console::check_kind::monitor;
-}
-inline console::check_result last_of(wire_fields&, console::check_result) {
-  return console::check_result::failed;
-}
-inline console::status_scope last_of(wire_fields&, console::status_scope) {
-  return console::status_scope::records;
-}
-inline console::part last_of(wire_fields&, console::part) {
-  return console::part::leader;
-}
-inline console::start_effect last_of(wire_fields&, console::start_effect) {
-  return console::start_effect::overrides_configuration;
-}
-inline console::rejection_kind last_of(wire_fields&, console::rejection_kind) {
-  return console::rejection_kind::other_cluster;
-}
-inline console::standing last_of(wire_fields&, console::standing) {
-  return console::standing::learner;
-}
-inline console::presence last_of(wire_fields&, console::presence) {
-  return console::presence::left;
-}
-inline console::phase last_of(wire_fields&, console::phase) {
-  return console::phase::unknown;
-}
-inline console::severity last_of(wire_fields&, console::severity) {
-  return console::severity::remark;
-}
-inline console::urgency last_of(wire_fields&, console::urgency) {
-  return console::urgency::notice;
-}
-inline console::service_state last_of(wire_fields&, console::service_state) {
-  return console::service_state::not_promoted;
-}
-inline console::change_kind last_of(wire_fields&, console::change_kind) {
-  return console::change_kind::changed;
-}
-
-// --- what has a codec of its own ---
-
 inline void fields(wire_fields& w, command::directive_origin& x) {
   w("kind", x.kind);
   w("name", x.name, command::max_note);
   w("operation", x.operation);
-}
-inline void fields(wire_fields& w, command::placement& x) {
-  w("node", x.node);
-  w("ordinal", x.ordinal);
-  w("role", x.role);
 }
 inline void fields(wire_fields& w, outcome& x) {
   w("index", x.index);
@@ -175,6 +121,21 @@ void as_word(wire_fields& w, const char* field, Enum& x) {
   if (w.reads()) x = enum_named<Enum>(word);
 }
 
+// The name of a request or an answer that is one member of its union, and nothing else. Others have their own is().
+template <class Value>
+inline constexpr const char* member_name = nullptr;
+template <class Value>
+bool is(wire_fields& w, Value& x) {
+  static_assert(member_name<Value> != nullptr);
+  if constexpr (std::is_empty_v<Value>)
+    return w.member(member_name<Value>);
+  else
+    return w.member(member_name<Value>, x);
+}
+#define TROUPE_MEMBER(type, name)                                                                                      \
+  template <>                                                                                                          \
+  inline constexpr const char* member_name<type> = name
+
 // False: the message has a member that none of them is.
 template <class... Each>
 bool one_of(wire_fields& w, std::variant<Each...>& what) {
@@ -187,8 +148,5 @@ void fields(wire_fields& w, node_status& x);
 void fields(wire_fields& w, wait_line& x);
 void fields(wire_fields& w, finding& x);
 void fields(wire_fields& w, failover_obstacle& x);
-void fields(wire_fields& w, survival& x);
-void fields(wire_fields& w, site_survival& x);
-void fields(wire_fields& w, dead_address& x);
 
 } // namespace troupe::console

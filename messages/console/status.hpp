@@ -38,8 +38,8 @@ struct member_line {
   bool unprovable = false; // if it were lost, nothing but an operator's word could prove its death
   bool rests = false;      // it was lost too often, and gets only what no other node can run
   bool shut_out = false;   // of the storage, until it is rebooted
-  bool given_up = false;   // when the cluster was recovered, and has not come back since
   node_name cut_from{};    // a voter that it reaches only through a third node; of two ends of a link one says so
+  bool given_up = false;   // when the cluster was recovered, and has not come back since
   bool always_fence = false;
   bool boot_is_dead = false; // fenced, also after a graceful shutdown
   std::string site{};
@@ -170,8 +170,8 @@ struct overdue_line { // an open act older than its time-out
   log_index act{};
   stamp since{};
   duration timeout{};
-  duration age{};        // when it was asked
   bool reachable = true; // its node has joined: its own report may still come
+  duration age{};        // when it was asked
   bool operator==(const overdue_line&) const = default;
 };
 struct proof_line { // a boot that something waits for: that it is proved dead, in a way that it accepts

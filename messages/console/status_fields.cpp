@@ -15,22 +15,6 @@ void fields(wire_fields& w, failover_obstacle& x) {
   w("lostSites", x.lost_sites, config::max_nodes);
   w("more", x.more);
 }
-void fields(wire_fields& w, site_survival& x) {
-  w("site", x.site, config::max_name);
-  w.maybe("hasObstacle", "obstacle", x.obstacle);
-}
-void fields(wire_fields& w, survival& x) {
-  w("toleratedLosses", x.tolerated_losses);
-  w("sites", x.sites, config::max_nodes);
-  w("unmeasured", x.unmeasured);
-  if (w.reads() || !x.pair_addresses.empty()) w("pairAddresses", x.pair_addresses);
-  w("unmeasuredTurn", x.unmeasured_turn);
-  w.maybe("hasObstacle", "obstacle", x.obstacle);
-}
-void fields(wire_fields& w, dead_address& x) {
-  w("node", x.node);
-  w("network", x.network);
-}
 
 // --- status ---
 
@@ -59,67 +43,6 @@ void fields(wire_fields& w, finding& x) {
   w("impact", x.impact);
   w("nextCommand", x.next_command);
 }
-static void fields(wire_fields& w, member_line& x) {
-  w("node", x.node);
-  w("configured", x.configured);
-  w("here", x.here);
-  w.maybe("hasSince", "since", x.since);
-  w("evidence", x.evidence, command::max_note);
-  w("session", x.session);
-  w("boot", x.boot);
-  w("notProbed", x.not_probed);
-  w("witness", x.witness);
-  w("light", x.light);
-  w("runsIn", x.runs_in);
-  w("unprovable", x.unprovable);
-  w("rests", x.rests);
-  w("shutOut", x.shut_out);
-  w("givenUp", x.given_up);
-  w("cutFrom", x.cut_from);
-  w("alwaysFence", x.always_fence);
-  w("bootIsDead", x.boot_is_dead);
-  w("restricted", x.restricted);
-  w("site", x.site, config::max_name);
-}
-static void fields(wire_fields& w, voter_line& x) {
-  w("node", x.node);
-  w("standing", x.as);
-}
-static void fields(wire_fields& w, holder_line& x) {
-  w("resource", x.resource);
-  w("ordinal", x.ordinal);
-  w("node", x.node);
-  w("phase", x.now);
-  w("role", x.role);
-  w("exitCode", x.exit_code);
-  w.maybe("hasOpen", "open", x.open);
-  w("unready", x.unready);
-  w("pairFailover", x.pair_failover);
-  w("observed", x.observed);
-  w("standsIn", x.stands_in);
-}
-static void fields(wire_fields& w, failure_line& x) {
-  w("resource", x.resource);
-  w("node", x.node);
-  w("count", x.count);
-  w("last", x.last);
-  w("exitCode", x.exit_code);
-  w("note", x.note, command::max_note);
-  w("failedStarts", x.failed_starts);
-  w("failedPromotes", x.failed_promotes);
-  w("operation", x.operation);
-}
-static void fields(wire_fields& w, attempt_line& x) {
-  w("target", x.target);
-  w("executor", x.executor);
-  w("openedAt", x.opened_at);
-  w("note", x.note, command::max_note);
-  w("failed", x.failed);
-  w("age", x.age);
-  w("failures", x.failures);
-  w("lastError", x.last_error);
-  w("device", x.device);
-}
 static void fields(wire_fields& w, directive_line& x) {
   w("kind", x.kind);
   w("subject", x.subject, config::max_name);
@@ -143,10 +66,6 @@ static void fields(wire_fields& w, directive_line& x) {
 static void directive_fields(wire_fields& w, std::vector<directive_line>& all) {
   w("directives", all);
   if (w.reads()) w("newerDirectives", all); // from version 0.4.0; reading appends
-}
-static void fields(wire_fields& w, calendar_line& x) {
-  w("node", x.node);
-  w("ahead", x.ahead);
 }
 static void fields(wire_fields& w, service_line& x) {
   w("resource", x.resource);
@@ -174,17 +93,6 @@ void fields(wire_fields& w, wait_line& x) {
   w("what", x.what);
   w("blockingNode", x.blocking_node);
   w("blockingResource", x.blocking_resource);
-}
-static void fields(wire_fields& w, overdue_line& x) {
-  w("resource", x.resource);
-  w("ordinal", x.ordinal);
-  w("node", x.node);
-  w("action", x.action);
-  w("act", x.act);
-  w("since", x.since);
-  w("timeout", x.timeout);
-  w("age", x.age);
-  w("reachable", x.reachable);
 }
 static void fields(wire_fields& w, proof_line& x) {
   w("node", x.node);
@@ -232,20 +140,6 @@ static void fields(wire_fields& w, cluster_status& x) {
   outage_list_field(w, "outages", x.outages);
   outage_list_field(w, "syncSets", x.sync_sets);
 }
-static void fields(wire_fields& w, link_line& x) {
-  w("peer", x.peer);
-  w("datagrams", x.datagrams);
-  w("stream", x.stream);
-}
-static void fields(wire_fields& w, refused_line& x) {
-  w("why", x.why);
-  w("count", x.count);
-  w("lastFrom", x.last_from);
-  w("lastWho", x.last_who);
-  w("last", x.last);
-  w("age", x.age);
-  w("kind", x.kind);
-}
 static void fields(wire_fields& w, problem& x) {
   w("cause", x.cause);
   w("consequences", x.consequences, max_findings);
@@ -254,16 +148,6 @@ static void fields(wire_fields& w, problem& x) {
 static void fields(wire_fields& w, health_report& x) {
   w("problems", x.problems);
   as_word(w, "fencing", x.fencing);
-}
-static void fields(wire_fields& w, failover_summary& x) {
-  w("node", x.node);
-  w("began", x.from);
-  w("ended", x.to);
-  w("over", x.over);
-  w("recovered", x.recovered);
-  w("notRecovered", x.not_recovered);
-  w("resource", x.resource);
-  w("outage", x.outage);
 }
 void fields(wire_fields& w, node_status& x) {
   w("node", x.node);

@@ -1,11 +1,15 @@
 # What an operator's command and the daemon say to each other (messages/console/console.hpp). Append only.
+# A struct without a fields() function mirrors its C++ struct: see messages/wire_fields.hpp.
 @0xb1e6c07d3f52a948;
 
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("troupe::wire::console");
 
 using Command = import "command.capnp";
+using Config = import "config.capnp";
 using Parts = import "console_parts.capnp";
+using import "limits.capnp".max;
+using import "limits.capnp".maxItems;
 
 struct Request @0xc3a58e2f70d1964b {
   protocol @0 :UInt32;
@@ -124,8 +128,8 @@ struct PlanQuestion @0xa70c4e3d95e186ab {
 }
 
 struct Reseal {
-  name @0 :Text;
-  sealed @1 :Text;
+  name @0 :Text $max(Command.maxAttributeName);
+  sealed @1 :Text $max(Command.maxAttributeValue);
   recipient @2 :Data;
 }
 
@@ -142,7 +146,7 @@ struct Fence @0x96fb3d2c84d0759a {
   target @0 :Text;
   isVouched @1 :Bool;
   vouched @2 :UInt64;
-  note @3 :Text;
+  note @3 :Text $max(Command.maxNote);
   hasSite @4 :Bool;
   site @5 :Parts.SiteConfirmation;
   mode @6 :UInt8;
@@ -205,7 +209,7 @@ struct Member @0xf6d8b152a304c97e {
   here @2 :UInt8;
   hasSince @3 :Bool;
   since @4 :Int64;
-  evidence @5 :Text;
+  evidence @5 :Text $max(Command.maxNote);
   session @6 :UInt64;
   boot @7 :UInt64;
   notProbed @8 :UInt32;
@@ -219,7 +223,7 @@ struct Member @0xf6d8b152a304c97e {
   givenUp @16 :Bool;
   alwaysFence @17 :Bool;
   bootIsDead @18 :Bool;
-  site @19 :Text;
+  site @19 :Text $max(Config.maxName);
   restricted @20 :Bool;
 }
 
@@ -249,7 +253,7 @@ struct Failure @0xa90be485d637fca1 {
   count @2 :UInt32;
   last @3 :Int64;
   exitCode @4 :Int32;
-  note @5 :Text;
+  note @5 :Text $max(Command.maxNote);
   failedStarts @6 :UInt32;
   failedPromotes @7 :UInt32;
   operation @8 :Text;
@@ -259,7 +263,7 @@ struct Attempt @0xba1cf596e7480db2 {
   target @0 :Text;
   executor @1 :Text;
   openedAt @2 :Int64;
-  note @3 :Text;
+  note @3 :Text $max(Command.maxNote);
   failed @4 :Bool;
   age @5 :Int64;
   failures @6 :UInt32;
@@ -613,14 +617,14 @@ struct Survival @0xa94c07e5d2b8f163 {
   toleratedLosses @0 :UInt32;
   hasObstacle @1 :Bool;
   obstacle @2 :Obstacle;
-  sites @3 :List(SiteSurvival);
+  sites @3 :List(SiteSurvival) $maxItems(Config.maxNodes);
   unmeasured @4 :List(Text);
   pairAddresses @5 :List(Text);
   unmeasuredTurn @6 :Int64;
 }
 
 struct SiteSurvival @0xb6e41d7a93c25f08 {
-  site @0 :Text;
+  site @0 :Text $max(Config.maxName);
   hasObstacle @1 :Bool;
   obstacle @2 :Obstacle;
 }
@@ -714,7 +718,7 @@ struct BuildLine {
 }
 
 struct NodeFacts @0xa70531a31345dc82 {
-  silent @0 :List(Text);
+  silent @0 :List(Text) $maxItems(Config.maxNodes);
   actors @1 :List(ActorLine);
   passed @2 :List(Passed);
   paths @3 :List(Path);
@@ -723,16 +727,16 @@ struct NodeFacts @0xa70531a31345dc82 {
   leftOut @6 :UInt64;
   checks @7 :List(CheckLine);
   checkPending @8 :Bool;
-  builds @9 :List(BuildLine);
+  builds @9 :List(BuildLine) $maxItems(Config.maxNodes);
 }
 
 struct Version @0xdfe54da9fa58ef6f {
   version @0 :UInt64;
   hasAt @1 :Bool;
   at @2 :Int64;
-  node @3 :Text;
+  node @3 :Text $max(Config.maxName);
   user @4 :Text;
-  note @5 :Text;
+  note @5 :Text $max(Command.maxNote);
   inForce @6 :Bool;
   changes @7 :List(Change);
 }

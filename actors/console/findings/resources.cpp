@@ -271,7 +271,7 @@ void add_overdue_actions(cluster_status& out, const diagnosis::cluster_diagnosis
     const bool reachable = m.boot == key.boot && cluster::acting_session(s, key.node);
     if (age <= limit || (reachable && !m.host.launch_error.empty())) continue; // the timeout begins with the launch
     out.overdue.push_back(
-        {key.resource, key.ordinal, key.node, open->action, open->id, open->since, limit, age, reachable});
+        {key.resource, key.ordinal, key.node, open->action, open->id, open->since, limit, reachable, age});
     if (reachable)
       add(out.findings, {.kind = finding_kind::action_overdue,
                          .node = key.node,
