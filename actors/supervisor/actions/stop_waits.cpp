@@ -44,6 +44,12 @@ std::vector<node_name> active_on(const situation& sees, const stop_question& ask
   return nodes;
 }
 
+// Its instances may never be known to have stopped.
+bool resists_fencing(const cluster::state& s, const node_name& n) {
+  const auto* tried = s.find(cluster::attempt_key{n});
+  return tried != nullptr && tried->value.failures > 0 && !cluster::is_trusted(*cluster::member_of(s, n));
+}
+
 bool is_leaving(situation& sees, const stop_question& asked, const node_name& n) {
   if (!sees.stays(asked.resource, n)) return true;
   if (!asked.only_demote) return false;
@@ -140,6 +146,7 @@ situation::delay situation::dependent_waits(const stop_step& step) {
   };
   bool looks_behind = verdict_on(cluster::dependent_state::inactive) == stop_verdict::look_behind;
   for (const auto& n : held_on(next.resource)) {
+    if (!step.order.mandatory && stop_wait_detail::resists_fencing(s_, n)) continue;
     const auto is = stop_wait_detail::state_of(*this, next, n);
     if (verdict_on(is) == stop_verdict::wait)
       return wait{{}, hold::ordered_stop, next.resource, {}, {}, is == cluster::dependent_state::unmanaged};

@@ -56,6 +56,23 @@ TEST_CASE("a stop waits for an unclean dependent behind an inactive resource, an
   }
 }
 
+TEST_CASE("an optional order does not delay a recovery once the fencing of the dependent's node has failed") {
+  auto all = of({plain("db"), plain("fs")});
+  all.orders = {ordered("fs", "db", config::order_kind::optional)};
+  planned c(all);
+  c.assign("fs", {"n1"});
+  c.assign("db", {"n2"});
+  c.settle();
+  c.tell(&script::lose, "n2");
+  c.assign("db", {"n3"});
+  c.monitor_fails("fs", "n1");
+  c.tell(&script::attempt, "n2", "n3");
+  CHECK(c.go().empty());
+  REQUIRE(c.say(command::fence_failed{node_name{"n2"}, c.attempt_id("n2"), "no answer"}, "n3") == refusal::none);
+  c.note();
+  CHECK(c.settle() == lines{"stop fs n1", "start fs n1"});
+}
+
 TEST_CASE("the drain of a rebooted node does not wait for the dependent that awaits its fencing") {
   for (const auto kind : {config::order_kind::mandatory, config::order_kind::optional})
     for (const bool migrates : {false, true}) {
