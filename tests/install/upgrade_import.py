@@ -60,6 +60,7 @@ def test_resources_keep_running_through_an_import(release, shape):
             stop(node)
         for node in c:
             start(node, NEW)
+        c["n1"].says()  # `systemctl start` returns once the daemon answers
         troupe(NEW, c["n1"], "wait", *(node.name for node in c))
         troupe(NEW, c["n1"], "maintenance", "off")
         troupe(NEW, c["n1"], "wait")

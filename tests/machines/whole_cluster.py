@@ -149,7 +149,7 @@ def test_apply_where_the_news_has_not_come(c):
     leader = c.leader()
     cut, other = [n for n in c if n.name != leader]
     cut.cable.cut()
-    version = other.order("apply", new).out.split()[-1]  # that it has replaced
+    version = other.order("apply", new, "--json").json["replaced"]
     with concurrent.futures.ThreadPoolExecutor() as beside:
         asked = beside.submit(cut.troupe, "apply", old, "--version", version, "--wait", "60")
         c.wait("it asks the others", lambda: asked.done() or cut.troupe("actors").out.count("console/") > 1)

@@ -73,7 +73,9 @@ private:
                                           : resource_failed,
                   {r, *c.failed_on}, f.exit_code));
     }
-    if (line.now == service_state::not_promoted && c.blocked_by->kind != blocker_kind::dependency)
+    // The finding of a dependency that is at fault covers this resource too.
+    if (line.now == service_state::not_promoted &&
+        (c.blocked_by->kind != blocker_kind::dependency || line.cause->resource == r))
       out_.findings.push_back(with_cause({.kind = not_promoted, .resource = r}, *line.cause));
     if (line.now == service_state::due && !d_.knowledge().unled) say({.kind = action_scheduled, .resource = r});
   }
