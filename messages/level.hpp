@@ -20,7 +20,8 @@ enum class feature : std::uint32_t {
   fallen_scores = 13, // a replica whose promotion score has fallen is not promoted
   retired_settings = 13, // an agent keeps the settings of its start until its last stop
   extended_agents = 13, // an agent takes over the running instances of the agent that it extends
-  steady_outage_dates = 13, // the dates of an outage go on when a clock that was ahead is set back
+  outage_ranges = 13, // an unknown begin is a range, stops have a reason, and a failed track is downtime
+  folded_findings = 13, // alerts omit the findings that only repeat the loss of a node
   start_probes = 13, // a resource is probed on all nodes before a start that is no failover
   double_run_records = 13, // the warning `ran-twice` lasts until a cleanup
   full_turns = 13, // an unmeasured turn of an even split lasts for the device's `timeout`

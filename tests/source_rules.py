@@ -62,8 +62,8 @@ BELOW = {
     "actors": {"actors", "agents", "transport", "messages", "conf"},
 }
 # The folders of actors/, the lowest first: one includes only from itself and from those before it.
-LAYERS = ("env", "watching", "threads", "history", "links", "consensus", "cluster", "attributes", "alerts", "detector",
-          "fencing", "address", "resource", "watchdog", "tracking", "scheduler", "supervisor", "diagnosis",
+LAYERS = ("env", "watching", "threads", "history", "links", "consensus", "cluster", "attributes", "detector",
+          "fencing", "address", "resource", "watchdog", "tracking", "scheduler", "supervisor", "diagnosis", "alerts",
           "operations", "node", "console")
 
 

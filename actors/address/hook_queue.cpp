@@ -55,6 +55,16 @@ void hook_queue::end_retries() {
   drop_retry();
 }
 
+void hook_queue::clean_up() {
+  std::erase_if(failures_, [&](const past_failure& f) { return !state_ || !f.of.on.contains(*state_); });
+  if (retry_at_) retry_at_ = instant{};
+  for (const auto& f : failures_) {
+    const auto is_same = [&](const config::hook& h) { return is_same_hook(h, f.of); };
+    if (!waiting_ && !(running_ && is_same(*running_)) && std::ranges::none_of(to_run_, is_same))
+      to_run_.push_back(hooks_.at(position_of(f.of).value()));
+  }
+}
+
 void hook_queue::drop_retry() {
   if (!std::exchange(retry_at_, std::nullopt)) return;
   to_run_.pop_front();

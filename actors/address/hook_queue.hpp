@@ -52,6 +52,8 @@ public:
   void observe(hook_state state, bool again, instant now);
   void set_paused(bool paused) { is_paused_ = paused; } // no hook starts meanwhile
   void end_retries();                                   // from now on
+  // After `troupe cleanup`: a failed hook of the present state runs again, and other failures are forgotten.
+  void clean_up();
 
   // Call it after each input, and at next_deadline(). Save record() before a start.
   [[nodiscard]] std::optional<hook_step> next(instant now);

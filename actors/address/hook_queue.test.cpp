@@ -229,4 +229,16 @@ TEST_CASE("in every order of states, completions and restarts, runs never overla
   CHECK(count == 299'593);
 }
 
+TEST_CASE("a cleanup runs a failed hook of the present state again, and forgets the other failures") {
+  bench b{hook_queue({hook_of("a", {active}), hook_of("b", {backup})})};
+  REQUIRE(b.enter(backup) == "b backup<");
+  REQUIRE(b.fail().empty());
+  REQUIRE(b.enter(active) == "a active<backup");
+  REQUIRE(b.fail().empty());
+  b.queue.clean_up();
+  CHECK(b.next() == "a active<backup");
+  CHECK(b.succeed().empty());
+  CHECK_FALSE(b.queue.failure());
+}
+
 } // namespace troupe::address::hook_queue_test

@@ -271,7 +271,12 @@ void on_state(hooks_state& state, const cluster::state_is& s) {
 }
 
 void on_delta(hooks_state& state, const cluster::state_changed& c) {
-  state.mirror.value().follow(*c.what);
+  const auto before = state.mirror.value().now().version_of(cluster::cleanup_key{});
+  state.mirror->follow(*c.what);
+  const auto& s = state.mirror->now();
+  if (const auto* cleanup = s.find(cluster::cleanup_key{}); cleanup != nullptr && cleanup->version != before)
+    for (auto& [name, a] : state.addresses)
+      if (cleanup->value.resource.empty() || cleanup->value.resource == name) a.queue.clean_up();
   state.log_goes_on = c.more;
   state.subjects_changed = state.subjects_changed || changes_hook_subjects(*c.what);
 }

@@ -8,7 +8,7 @@ namespace troupe::address {
 
 struct own_addresses {
   local_status status{};
-  std::vector<condition_result> failed_conditions{}; // only while `pair-failover` acts
+  std::vector<condition_result> failed_conditions{};
   stand_in_overrides overrides{};
 };
 

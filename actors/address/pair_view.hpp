@@ -42,6 +42,7 @@ struct pair_view {
   bool is_fenced = false;
   std::vector<pair_address> addresses{}; // sorted by resource
   bool peer_has_left = false;            // gracefully, so it serves nothing
+  bool takes_gaps = false;               // feature::outage_ranges
 };
 
 struct own_facts {

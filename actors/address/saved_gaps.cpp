@@ -12,8 +12,9 @@ static constexpr stamp::duration longest_saved_gap = std::chrono::days{365};
 std::string write_saved_gaps(const gap_meters& gaps, instant now, stamp date) {
   auto out = fmt::format("{} {}\n", saved_gaps_format, date.time_since_epoch().count());
   for (const auto& [name, gap] : gaps) {
-    const auto told = gap.as_of(now);
-    out += fmt::format("{} {} {} {:d}\n", name.text, told.since.count(), told.downtime.count(), told.is_estimated);
+    for (const auto& each : gap.is_empty() ? std::vector<service_gap>(1) : gap.gaps_as_of(now))
+      out += fmt::format("{} {} {} {}\n", name.text, each.since.count(), (each.since - each.ended_ago).count(),
+                         std::to_underlying(each.why));
   }
   return out;
 }
@@ -28,15 +29,16 @@ gap_meters read_saved_gaps(const std::string& text, instant now, stamp date) {
   if (!is_span(age)) return {};
   const auto saved_at = now - stamp::duration{age};
   gap_meters out;
-  bool is_estimated = false;
-  for (std::int64_t since = 0, downtime = 0;
-       out.size() < config::max_virtual_ips && words >> word >> since >> downtime >> is_estimated;) {
-    if (!is_span(since) || downtime < 0 || downtime > since) continue;
-    auto& gap = out[resource_name{word}] = {};
-    gap.begin(saved_at - stamp::duration{since}, is_estimated);
-    gap.end(saved_at - stamp::duration{since - downtime});
-    gap.begin(saved_at);
+  for (std::int64_t since = 0, length = 0, why = 0; words >> word >> since >> length >> why;) {
+    if (!is_span(since) || length < 0 || length > since || why < 0 || why > std::to_underlying(gap_cause::shutdown) ||
+        (out.size() == config::max_virtual_ips && !out.contains(resource_name{word})))
+      continue;
+    auto& gap = out[resource_name{word}];
+    if (length == 0) continue;
+    gap.begin(saved_at - stamp::duration{since}, static_cast<gap_cause>(why));
+    gap.end(saved_at - stamp::duration{since - length});
   }
+  for (auto& [name, gap] : out) gap.begin(saved_at, gap_cause::restart);
   return out;
 }
 

@@ -1,8 +1,8 @@
 // The file in the data directory in which a node of a pair keeps the downtime that it cannot report yet. Without it, an
 // address that a stand-in has served for a week before its reboot would be recorded as down for that week. Pure.
 //
-// The first line has the format and the date. Each further line is `ADDRESS SINCE DOWNTIME ESTIMATED`, with
-// milliseconds and 0 or 1. The time after that date counts as downtime too.
+// The first line has the format and the date. Each further line is a gap: `ADDRESS SINCE LENGTH CAUSE`, with
+// milliseconds and the number of a gap_cause. The time after that date counts as downtime too.
 #pragma once
 
 #include "actors/address/gap_meter.hpp"
@@ -13,7 +13,6 @@
 namespace troupe::address {
 
 inline constexpr const char* saved_gaps_file = "address-gaps";
-inline constexpr duration save_gaps_every = std::chrono::seconds{2};
 
 using gap_meters = std::map<resource_name, gap_meter>;
 

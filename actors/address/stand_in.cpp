@@ -28,7 +28,7 @@ void stand_in::follow(pair_view view, instant now) {
     const auto known = before.find(a.resource);
     const bool continues = known != before.end() && known->second.is.ip == a.ip;
     auto& e = entries_[a.resource] = continues ? known->second : entry{.is = a, .served_at = now};
-    if (!continues) e.gap.begin(now, true);
+    if (!continues) e.gap.begin(now, gap_cause::unknown);
     const auto known_mac = e.is.peer_mac; // the peer's report ends when it is lost
     e.is = a;
     if (a.peer_mac.empty()) e.is.peer_mac = known_mac;

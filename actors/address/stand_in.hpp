@@ -101,6 +101,7 @@ private:
   void set_deadline(instant now);
 
   // stand_in_reports.cpp
+  [[nodiscard]] bool keeps_gaps(const entry& e) const;
   void measure(entry& e, const service& has, instant now);
   [[nodiscard]] bool sees_peer_serving(const entry& e, instant now) const;
   [[nodiscard]] std::optional<addresses_served> own_report(instant now);

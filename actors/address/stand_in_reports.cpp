@@ -7,14 +7,19 @@
 
 namespace troupe::address {
 
+// Level 12 knows only the sum of the gaps, which would include a time in which the peer may have served.
+bool stand_in::keeps_gaps(const entry& e) const {
+  return view_.takes_gaps && e.gap.tells_of_service();
+}
+
 // `e.has` is still that of the last step.
 void stand_in::measure(entry& e, const service& has, instant now) {
   // After a pause, the gate has closed one length after the last step at the latest.
   if (e.has.is_active) e.served_at = std::min(now, e.served_at + view_.length);
   if (has.is_active) {
     const bool is_started_by_log = e.is.here == logged::starting && has_log(now) && !e.missed_log;
-    if (e.gap.lasts() && (is_started_by_log || !has.is_gated || e.gap.as_of(now).since == stamp::duration{}))
-      e.gap.clear();
+    const bool is_known = is_started_by_log || !has.is_gated || e.gap.as_of(now).since == stamp::duration{};
+    if (e.gap.lasts() && is_known && !keeps_gaps(e)) e.gap.clear();
     e.gap.end(now);
     e.served_at = now;
     e.served_last = true;
@@ -29,6 +34,7 @@ void stand_in::measure(entry& e, const service& has, instant now) {
     e.served_last = false;
     // Unless this daemon has seen the peer begin, that may have been long ago.
     if (e.gap.lasts() && (e.was_absent || now > e.unclaimed_at + round_limit(view_.length))) e.missed_log = false;
+    e.missed_log = e.missed_log || keeps_gaps(e);
     return e.missed_log ? e.gap.end(now) : e.gap.clear();
   }
   if (peer_.is_in_contact(now)) e.unclaimed_at = now;
@@ -41,7 +47,10 @@ void stand_in::measure(entry& e, const service& has, instant now) {
   }
   const bool counts_as_served = e.is.here == logged::running || (e.is.here == logged::no && !has_log(now));
   if (e.has.is_active) e.missed_log = !e.gap.is_empty() || (counts_as_served && !has.is_stopped);
-  e.gap.begin(e.served_at);
+  const auto own_cause = is_shutting_down_ || is_leaving_ ? gap_cause::shutdown
+                         : e.is.unfit != obstacle::none   ? gap_cause::unfit
+                                                          : gap_cause::no_quorum;
+  e.gap.begin(e.served_at, e.served_last ? own_cause : gap_cause::peer);
 }
 
 void stand_in::restore_gaps(const gap_meters& saved) {
@@ -78,7 +87,7 @@ std::optional<addresses_served> stand_in::own_report(instant now) {
     const bool is_logged = e.is.here == logged::running || e.is.here == logged::pinned;
     const bool reports_gap = e.missed_log && !is_logged && e.ordered != order_kind::serve;
     if (!reports_service && !reports_gap) continue;
-    out.addresses.push_back({name, e.gap.as_of(now), reports_service});
+    out.addresses.push_back({name, e.gap.as_of(now), reports_service, e.gap.gaps_as_of(now)});
     reported_gaps_[name] = std::exchange(e.gap, {});
     e.served_at = now;
     e.missed_log = false;

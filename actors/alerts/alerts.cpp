@@ -7,7 +7,6 @@
 #include "actors/threads/offload.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/findings/kinds.hpp"
-#include "messages/types/text.hpp"
 
 namespace troupe::alerts {
 
@@ -74,6 +73,7 @@ void carry_out(alerts_actor* self, const mailroom::trouble& t) {
 
 void go_on(alerts_actor* self) {
   auto& state = self->state;
+  follow_own_faults(self, go_on);
   for (auto& each : state.room.step(env::now_of(self))) std::visit([self](auto& one) { carry_out(self, one); }, each);
   state.alarm.set(self, state.room.next_deadline());
   publish(self);
@@ -128,27 +128,7 @@ void begin(alerts_actor* self, const cluster::state& s) {
   self->state.applied = s.index();
   self->state.findings.take(s);
   set_findings(self->state);
-  if (!std::exchange(self->state.watches_quorum, true)) // only now are there recipients
-    self->send(self->state.set.replica, consensus::watch_quorum{caf::actor_cast<caf::actor>(self)});
-}
-
-void take(alerts_actor* self, const consensus::quorum_change& change) {
-  using enum agents::alert::event_type;
-  auto& state = self->state;
-  bool lost = !change.quorate;
-  if (std::exchange(state.quorum_lost, lost) == lost || state.light) return;
-  auto e = state.reader.about_node(lost ? quorum_lost : quorum_regained, state.set.self,
-                                   lost ? "quorum lost" : "quorum regained",
-                                   "Node " + state.set.self.text + ": " + text_of(change));
-  if (lost && change.voters == 1 && !state.pair_addresses.empty())
-    e.text += " Addresses with pair-failover need no quorum: " + join_names(state.pair_addresses) +
-              ". Run `troupe address list` on " + state.set.self.text + " to see who serves them.";
-  e.at = state.applied;
-  if (!lost) e.ends_fault = traits_of(e.type).severity;
-  // No log numbers this event. A random part keeps it distinct for recipients that drop duplicates.
-  e.part = command::max_report_items + state.env->entropy.number() % (1U << 30);
-  e.when = state.env->calendar.now();
-  state.room.take(e);
+  self->state.has_state = true;
 }
 
 void follow(alerts_actor* self, const cluster::delta& d) {
@@ -159,6 +139,10 @@ void follow(alerts_actor* self, const cluster::delta& d) {
       follow(self, p->key, p->now ? &p->now->value : nullptr);
     const auto* c = std::get_if<cluster::row_change<cluster::configuration_key>>(&each);
     if (c != nullptr && c->now) configure(self, c->now->value.value, c->now->version);
+    const auto* t = std::get_if<cluster::row_change<cluster::tracking_key>>(&each);
+    if (t != nullptr && t->now && self->state.on_failed_track.pending() &&
+        std::ranges::contains(t->now->value.conditions, address::verdict::failed, &address::condition_result::is))
+      self->state.on_failed_track.deliver(await_failed_track{});
   }
   std::map<log_index, const cluster::kept_news*> news;
   for (const auto& each : d.changes)
@@ -176,6 +160,7 @@ caf::behavior alerts(alerts_actor* self, env::environment* env, const watching::
   self->state.set = std::move(set);
   self->state.findings = attributes::finding_publisher(self->state.set.self);
   self->state.life = env->entropy.number();
+  env->disk.submit({env::read_all{own_faults_file}}, env::reply_as<own_faults_answered>(self));
   self->send(self->state.set.ledger, cluster::watch_state{caf::actor_cast<caf::actor>(self)});
   return {
       [=](const cluster::state_is& s) {
@@ -186,8 +171,17 @@ caf::behavior alerts(alerts_actor* self, env::environment* env, const watching::
         follow(self, *s.what);
         learn_and_go_on(self, new_configurations(*s.what));
       },
-      [=](const cluster::leader_is& l) { self->state.room.lead(l.ours), go_on(self); },
-      [=](const consensus::quorum_change& q) { take(self, q), go_on(self); },
+      [=](const cluster::leader_is& l) {
+        self->state.local.has_leader = !l.leader.empty();
+        self->state.room.lead(l.ours), go_on(self);
+      },
+      [=](const consensus::quorum_change& q) { on_quorum_change(self, q), go_on(self); },
+      [=](own_state& own) { on_own_state(self, std::move(own)), go_on(self); },
+      [=](const own_faults_answered& a) { on_own_faults_file(self, a.outcome), go_on(self); },
+      [=](await_failed_track) -> caf::result<await_failed_track> {
+        self->state.on_failed_track = self->make_response_promise();
+        return caf::delegated<await_failed_track>{};
+      },
       [=](const told_somebody& t) {
         self->state.room.ended(env::now_of(self), t.number, t.result);
         go_on(self);

@@ -1,12 +1,14 @@
 // The alerts' actor: reads the news that the state keeps, and tells people of them as long as this node leads.
-// It also reports when this node loses or regains quorum, which no leader can do.
+// It also reports what no leader can: this node's loss of quorum, and its own faults meanwhile (own_faults.hpp).
 // It runs while alerts are configured (actors/node/root_services.cpp).
 #pragma once
 
 #include "actors/alerts/mailroom.hpp"
 #include "actors/alerts/news.hpp"
+#include "actors/alerts/own_faults.hpp"
 #include "actors/attributes/finding_publisher.hpp"
 #include "actors/cluster/reports/known_secrets.hpp"
+#include "actors/consensus/quorum_watch.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/env/env.hpp"
 #include "actors/watching/observed.hpp"
@@ -19,6 +21,22 @@ struct alerts_settings {
   caf::actor replica;
   agents::alert::cluster_commands commands;
   conf::local_secrets local_secrets{};
+};
+
+// Answered on the leader, with itself, when a node next reports a failed track.
+struct await_failed_track {};
+
+struct local_alerts {
+  own_state own;
+  open_faults sent;
+  std::string saved;         // what the file has
+  bool is_read = false;      // the file
+  bool is_busy = true;       // with the file
+  bool is_asking = false;    // the ledger for its state
+  bool is_inherited = false; // an earlier daemon has reported the loss of quorum
+  bool has_leader = false;
+  instant known_from{}; // a new daemon has tested its conditions by then
+  std::optional<instant> look_at{};
 };
 
 struct alerts_state {
@@ -34,13 +52,25 @@ struct alerts_state {
   log_index applied{};
   bool light = false; // there may be thousands of light nodes, so they send nothing
   bool watches_quorum = false;
-  bool quorum_lost = false; // as last reported
-  std::uint64_t life = 0;   // of this actor; random
+  bool has_state = false;
+  local_alerts local;
+  caf::response_promise on_failed_track;
+  std::uint64_t life = 0; // of this actor; random
   env::alarm alarm;
 };
 using alerts_actor = caf::stateful_actor<alerts_state, watching::observed<caf::event_based_actor>>;
 
 caf::behavior alerts(alerts_actor* self, env::environment* env, const watching::directory_ptr& directory,
                      alerts_settings set);
+
+// --- alerts_local.cpp ---
+struct own_faults_answered {
+  env::disk_result outcome;
+};
+void on_own_faults_file(alerts_actor* self, const env::disk_result& outcome);
+void on_quorum_change(alerts_actor* self, const consensus::quorum_change& change);
+void on_own_state(alerts_actor* self, own_state own);
+// `then` is called if it adds events later.
+void follow_own_faults(alerts_actor* self, void (*then)(alerts_actor*));
 
 } // namespace troupe::alerts

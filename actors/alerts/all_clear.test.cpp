@@ -107,7 +107,9 @@ TEST_CASE("all-clear: a crash loop ends with one message, and no summary follows
   pager p;
   for (int i = 0; i < 5; ++i) p.crash_and_restart("db", "n1");
   p.pass(20min);
-  CHECK(p.got == words{"action-failed", "problem-raised began", "problem-cleared ended"});
+  // The first outage is brief. Its relapse is critical.
+  CHECK(p.got == words{"action-failed", "warning-cleared ended", "action-failed", "problem-raised began",
+                       "problem-cleared ended"});
 }
 
 TEST_CASE("all-clear: a failed instance that causes no outage is told of too, also across a change of leader") {

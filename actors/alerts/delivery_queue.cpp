@@ -88,7 +88,7 @@ void delivery_queue::retry_now() {
 }
 
 void delivery_queue::forget_up_to(event_position last) {
-  std::erase_if(entries_, [&](const entry& e) { return !traits_of(e.what->type).local && e.what->position() <= last; });
+  std::erase_if(entries_, [&](const entry& e) { return !e.what->is_local && e.what->position() <= last; });
 }
 
 std::uint64_t delivery_queue::take_dropped() {
@@ -102,14 +102,14 @@ std::optional<instant> delivery_queue::next_deadline() const {
 std::optional<event_position> delivery_queue::first_logged() const {
   std::optional<event_position> first; // summaries of repeats are queued out of log order
   for (const auto& e : entries_)
-    if (!traits_of(e.what->type).local && (!first || e.what->position() < *first)) first = e.what->position();
+    if (!e.what->is_local && (!first || e.what->position() < *first)) first = e.what->position();
   return first;
 }
 
 std::vector<event_position> delivery_queue::logged() const {
   std::vector<event_position> out;
   for (const auto& e : entries_)
-    if (!traits_of(e.what->type).local) out.push_back(e.what->position());
+    if (!e.what->is_local) out.push_back(e.what->position());
   std::ranges::sort(out);
   return out;
 }

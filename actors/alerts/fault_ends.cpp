@@ -6,11 +6,11 @@ namespace troupe::alerts {
 
 bool ends(const agents::alert::event& end, const agents::alert::event& fault) {
   using enum agents::alert::event_type;
-  if (!end.ends_fault || traits_of(end.type).local != traits_of(fault.type).local) return false;
-  if (!traits_of(end.type).local && end.position() <= fault.position()) return false;
+  if (!end.ends_fault || end.is_local != fault.is_local) return false;
+  if (end.is_local ? end.when < fault.when : end.position() <= fault.position()) return false;
   const auto same = [&](const char* name) { return end.fact(name) == fault.fact(name); };
   const bool same_node = end.node == fault.node;
-  if (end.outage != 0 && end.type == problem_cleared)
+  if (end.outage != 0 && (end.type == problem_cleared || end.type == warning_cleared))
     return fault.type == action_failed ? std::ranges::count(end.resources, fault.fact("rsc")) > 0
                                        : fault.type == problem_raised && fault.outage == end.outage;
   switch (fault.type) {
@@ -18,7 +18,7 @@ bool ends(const agents::alert::event& end, const agents::alert::event& fault) {
   case node_assumed_off:
   case fenced: return end.type == node_joined && same_node;
   case fence_failed: return (end.type == node_joined || end.type == fenced) && same_node;
-  case quorum_lost: return end.type == quorum_regained && fault.when <= end.when;
+  case quorum_lost: return end.type == quorum_regained;
   case device_unusable: return end.type == device_usable && same("device") && same("checked_from");
   case action_failed:
   case stop_failed: return end.type == action_succeeded && same("rsc") && (same_node || !end.of_one_instance);

@@ -145,7 +145,7 @@ void mailroom::take(const event& e) {
   auto shared = std::make_shared<const event>(e);
   for (auto& [name, d] : desks_) {
     if (!d.how.events.contains(e.kind) || is_about_failure_of(e, name)) continue;
-    if (traits_of(e.type).local) {
+    if (e.is_local) {
       for (auto& l : d.lanes)
         if (is_severe_enough(d.how, e)) l.queue.push(shared);
       continue;
@@ -203,7 +203,7 @@ void mailroom::ended(instant now, std::uint64_t number, const call_result& resul
     for (auto& l : d.lanes) {
       if (l.open != number) continue;
       l.open = 0;
-      if (const auto& sent = *l.queue.open_call(); result.failure.empty() && !traits_of(sent.type).local) {
+      if (const auto& sent = *l.queue.open_call(); result.failure.empty() && !sent.is_local) {
         l.last_sent = std::max(l.last_sent, sent.position());
         l.note_asked = false;
         if (leads_) l.unnoted_since = now;

@@ -190,6 +190,7 @@ TEST_CASE("a node sends and retries its loss of quorum without leading") {
   n.room.take(lost(12));
   auto e = lost(10, 77);
   e.type = agents::alert::event_type::quorum_lost;
+  e.is_local = true;
   n.room.take(e);
   n.room.lead(false);
   CHECK(n.step() == lines{"mail 10.77"});

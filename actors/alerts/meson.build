@@ -1,7 +1,7 @@
 # Who is told of what happens.
 core_sources += files('delivery_queue.cpp', 'fault_ends.cpp', 'repeat_filter.cpp', 'mark.cpp', 'masked_event.cpp')
-status_sources += files('mailroom.cpp', 'news.cpp')
-console_sources += files('alerts.cpp')
+status_sources += files('mailroom.cpp', 'news.cpp', 'own_faults.cpp')
+console_sources += files('alerts.cpp', 'alerts_local.cpp')
 
 unit_tests += [['actors', files(
   'delivery_queue.test.cpp',
@@ -10,4 +10,5 @@ unit_tests += [['actors', files(
   'mark.test.cpp',
   'all_clear.test.cpp',
   'news.test.cpp',
+  'own_faults.test.cpp',
 )]]

@@ -94,14 +94,7 @@ struct news::maker {
   void add_finding(const command::findings_changed& c, const command::published_finding& published, bool raised) {
     const auto f = describe(console::from_published(cluster::findings_key_of(c.node, c.source), published));
     if (c.source == command::finding_source::devices) return add_device(c.node, f, raised);
-    const auto type = published.level == command::finding_level::critical
-                          ? (raised ? event_type::problem_raised : event_type::problem_cleared)
-                          : (raised ? event_type::warning_raised : event_type::warning_cleared);
-    auto e =
-        to.about_node(type, f.node, raised ? "warning" : "warning cleared", raised ? text_of(f) : "Cleared: " + f.what);
-    e.facts.insert(
-        {{"finding", published.kind}, {"rsc", f.resource.text}, {"device", f.device.text}, {"name", f.name}});
-    add(std::move(e));
+    add(to.about_finding(f, published.kind, published.level == command::finding_level::critical, raised));
   }
   void add_attribute(const command::attribute_item& item) {
     add(config::alert_event::attribute, event_type::attribute_changed, item.node,
@@ -136,14 +129,16 @@ struct news::maker {
   // An outage is a critical problem. If it begins with the loss of a node, one message says both.
   void add_outage(const outages::notice& n) {
     const auto& o = n.about.what;
-    const bool ended = n.kind == outages::notice_kind::ended;
+    const bool is_brief = n.kind == outages::notice_kind::passed;
+    const bool ended = is_brief || n.kind == outages::notice_kind::ended;
+    const auto end = is_brief ? event_type::warning_cleared : event_type::problem_cleared;
     if (o.alert == outages::alert_state::node_loss && !out.empty() && out.front().outage == 0 &&
         out.front().type == event_type::node_lost) {
       out.front().text += ". " + outages::notice_text(n);
       return describe_outage(n, out.front());
     }
-    add(to.about_node(ended ? event_type::problem_cleared : event_type::problem_raised, o.why.node,
-                      ended ? "warning cleared" : "warning", outages::notice_text(n)));
+    add(to.about_node(ended ? end : event_type::problem_raised, o.why.node, ended ? "warning cleared" : "warning",
+                      outages::notice_text(n)));
     out.back().facts.insert({{"finding", std::string(entry_of(console::finding_kind::resource_not_running).name)},
                              {"rsc", (o.why.resource.empty() ? o.resources.front().resource : o.why.resource).text},
                              {"device", ""},
@@ -151,7 +146,7 @@ struct news::maker {
     describe_outage(n, out.back());
   }
   static void describe_outage(const outages::notice& n, event& e) {
-    constexpr std::array states{"began", "overdue", "ended"};
+    constexpr std::array states{"began", "overdue", "ended", "ended"};
     const auto& o = n.about.what;
     e.outage = o.id;
     for (const auto& each : o.resources) e.resources.push_back(each.resource.text);
@@ -252,6 +247,15 @@ event news::about_node(event_type type, const node_name& node, const char* desc,
           .text = std::move(text),
           .facts = {{"desc", desc}, {"nodeid", number == numbers_.end() ? "0" : std::to_string(number->second)}},
           .type = type};
+}
+
+event news::about_finding(const console::finding& f, std::string_view kind, bool is_critical, bool raised) const {
+  const auto type = is_critical ? (raised ? event_type::problem_raised : event_type::problem_cleared)
+                                : (raised ? event_type::warning_raised : event_type::warning_cleared);
+  auto e = about_node(type, f.node, raised ? "warning" : "warning cleared", raised ? text_of(f) : "Cleared: " + f.what);
+  e.facts.insert(
+      {{"finding", std::string(kind)}, {"rsc", f.resource.text}, {"device", f.device.text}, {"name", f.name}});
+  return e;
 }
 
 std::vector<event> news::of(log_index at, const cluster::kept_news& kept) const {

@@ -7,6 +7,7 @@
 #include "actors/cluster/reports/kept_news.hpp"
 #include "agents/alert/call.hpp"
 #include "messages/command/command.hpp"
+#include "messages/findings/finding.hpp"
 
 #include <map>
 #include <set>
@@ -22,6 +23,7 @@ public:
   std::vector<event> of(log_index at, const cluster::kept_news& kept) const;
   // Without a position and a time.
   event about_node(agents::alert::event_type type, const node_name& node, const char* desc, std::string text) const;
+  event about_finding(const console::finding& f, std::string_view kind, bool is_critical, bool raised) const;
 
 private:
   struct maker;

@@ -131,11 +131,11 @@ TEST_CASE("a monitor tells when its answer changes") {
   listener l;
   l.run("db", "n1");
   l.report("n1", {command::monitored{resource_name{"db"}, 0, false, 7, "it is gone"}});
-  const auto all = l.heard();
-  REQUIRE(all.size() == 2);
-  CHECK(all[0].text == "monitor of db failed on n1: it is gone");
-  CHECK(all[0].facts.at("task") == "monitor");
-  CHECK(all[1].text == "Outage 1: db is down. Cause: db failed on n1: it is gone");
+  CHECK(l.one().text == "monitor of db failed on n1: it is gone");
+  CHECK(l.one().facts.at("task") == "monitor");
+  l.clock += std::chrono::seconds{1};
+  l.say(command::tick{});
+  CHECK(l.one().text == "Outage 1: db is down. Cause: db failed on n1: it is gone");
 }
 
 TEST_CASE("nobody is told of our own notes") {

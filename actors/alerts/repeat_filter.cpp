@@ -36,7 +36,7 @@ repeat_filter::events repeat_filter::take(instant now, duration window, const ev
     seen->second = {e, seen->second.count + 1};
     return {};
   }
-  if (e->ends_fault && !is_awaited && !s.told) drop_ended(s, *e);
+  if (e->ends_fault && ((!is_awaited && !s.told) || e->type == agents::alert::event_type::fenced)) drop_ended(s, *e);
   auto out = release(s);
   out.push_back(e);
   note_sent(s, e);

@@ -260,6 +260,7 @@ TEST_CASE("a mirror that follows the deltas is the state, digest included, also 
   follow();
   CHECK(copy.now().content() == c.s.content());
   c.done("db", "n1");
+  follow();
   c.stop("db", "n1"); // two commands in one delta
   auto touched = c.last.touched;
   c.done("db", "n1");

@@ -5,6 +5,7 @@ status_sources += files(
   'diagnosis.cpp',
   'effects.cpp',
   'forecast.cpp',
+  'own_findings.cpp',
   'own_knowledge.cpp',
   'pair_sightings.cpp',
   'survival.cpp',

@@ -88,7 +88,6 @@ void on_override_disk(root_actor* self, const override_disk_result& done) {
 address::own_addresses own_addresses_of(const root_actor* self) {
   const auto& state = self->state;
   address::own_addresses out{state.addresses, {}, state.overrides.active};
-  if (state.addresses.peer.empty()) return out;
   for (const auto& each : state.track_results.conditions)
     if (address::has_failed(each.is)) out.failed_conditions.push_back(each);
   return out;

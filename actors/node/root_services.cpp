@@ -7,6 +7,7 @@
 #include "actors/fencing/fencing.hpp"
 #include "actors/node/root.hpp"
 #include "actors/node/root_hooks.hpp"
+#include "actors/node/root_overrides.hpp"
 #include "actors/operations/coordinator.hpp"
 #include "actors/resource/executor.hpp"
 #include "actors/supervisor/director.hpp"
@@ -124,6 +125,11 @@ caf::actor spawn_alerts(root_actor* self) {
                               {here.commands, here.control, here.variables}, state.options.local_secrets});
 }
 
+void tell_alerts(root_actor* self) {
+  if (auto whom = find_service(self, service::alerts))
+    self->send(whom, alerts::own_state{own_addresses_of(self), self->state.hooks.failures});
+}
+
 caf::actor spawn_tracking(root_actor* self) {
   auto& state = self->state;
   tracking::tracking_settings s{state.options.name, state.ledger,
@@ -183,6 +189,7 @@ void start(root_actor* self, service which) {
   case service::level_raiser: made = spawn_level_raiser(self); break;
   }
   if (which == service::detector || which == service::fencing) tell_of_detector(self);
+  if (which == service::alerts) tell_alerts(self);
 }
 
 void stop(root_actor* self, service which) {
@@ -269,6 +276,7 @@ void start_tracking(root_actor* self) {
 void start_hooks(root_actor* self) {
   auto& state = self->state;
   if (!state.configuration) return;
+  tell_alerts(self);
   const bool runs = state.services.contains(service::hooks);
   const bool wanted = address::has_hooks(*state.configuration, state.options.name) || (runs && state.hooks.is_needed);
   if (wanted != runs) wanted ? start(self, service::hooks) : stop(self, service::hooks);
@@ -278,11 +286,13 @@ void on_track_results(root_actor* self, const address::local_results& results) {
   self->state.track_results = results;
   if (auto executor = find_service(self, service::executor)) self->send(executor, results);
   tell_hooks(self, results);
+  tell_alerts(self);
 }
 
 void on_address_status(root_actor* self, const address::local_status& status) {
   self->state.addresses = status;
   tell_hooks(self, status);
+  tell_alerts(self);
 }
 
 void tell_session(root_actor* self) {

@@ -110,17 +110,27 @@ void note(executor_actor* self, const happened& h) {
   }
 }
 
-// Until its next report, the records of outages assume that a node has stopped its clones without quorum.
-static void confirm_after_quorum_gap(executor_actor* self, const cluster::delta& changed) {
+// The records of outages wait for this node's word after a time without quorum. At level 12 any report will do.
+static void follow_absence(executor_actor* self, const cluster::delta& changed) {
   for (const auto& each : changed.changes) {
+    const auto* own = std::get_if<cluster::row_change<cluster::absence_key>>(&each);
+    if (own != nullptr && own->key.node == self->state.set.self)
+      self->state.absence = own->now ? own->now->value.entry : log_index{};
     const auto* c = std::get_if<cluster::row_change<cluster::quorum_gap_key>>(&each);
     if (c != nullptr && c->now && c->now->value.length > self->state.view->configuration().tolerate)
       self->state.reports->confirm_session();
   }
 }
 
+// An address that still has no lease is reported when it has one again, or when it is stopped.
+static bool has_nothing_to_tell(const executor_state& state) {
+  return std::holds_alternative<open>(state.mode) && state.view->has_looked() &&
+         std::ranges::all_of(state.unserved, [](const auto& each) { return each.second.is_stopped; });
+}
+
 void send_report(executor_actor* self) {
   auto& state = self->state;
+  state.reports->confirm(state.absence != log_index{} && has_nothing_to_tell(state) ? state.absence : log_index{});
   auto report = state.reports->next(*state.view, env::now_of(self), state.host.status(), state.turns->waiting() > 0);
   if (!report) return;
   auto session = report->session;
@@ -228,13 +238,15 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
   return {
       [=](const cluster::state_is& s) {
         follow_addresses(self, *s.whole);
+        const auto* absent = s.whole->find(cluster::absence_key{self->state.set.self});
+        self->state.absence = absent != nullptr ? absent->value.entry : log_index{};
         threads::offload_if(
             cluster::is_large(s.whole->config().value), self, [=] { self->state.view->take(*s.whole); },
             [=, more = s.more] { has_read(more); });
       },
       [=](const cluster::state_changed& s) {
         follow_addresses(self, *s.what);
-        confirm_after_quorum_gap(self, *s.what);
+        follow_absence(self, *s.what);
         threads::offload_if(
             cluster::has_large_configuration(*s.what), self, [=] { self->state.view->take(*s.what); },
             [=, more = s.more] { has_read(more); });

@@ -194,6 +194,7 @@ struct executor_state {
     bool is_stopped = false; // false: only the lease of an address has run out
   };
   std::map<instance, interruption> unserved; // without quorum; until it runs again
+  log_index absence;                         // outages::absence::entry of this node; 0: it has none
   command::host_status logged_host;
   std::map<instance, instance_entry> instances;
   std::uint64_t last_life = 0, last_number = 0;
@@ -249,7 +250,7 @@ boot_units told_of_units(executor_actor* self, bool refresh);
 // executor_addresses.cpp, for the records of outages
 void on_lease_starved(executor_actor* self, const address::lease_starved& told);
 executor_state::interruption& note_unserved(executor_actor* self, const instance& what, instant since);
-void follow_unserved(executor_actor* self, const command::act_done& done);
+void follow_unserved(executor_actor* self, command::act_done& done);
 void add_last_service(executor_actor* self, command::probed& probe);
 
 // executor_commands.cpp

@@ -73,28 +73,31 @@ executor_state::interruption& note_unserved(executor_actor* self, const instance
   return self->state.unserved.try_emplace(what, executor_state::interruption{since}).first->second;
 }
 
-// The result of a stop does not say since when the instance was down, so a later probe still has to.
-void follow_unserved(executor_actor* self, const command::act_done& done) {
+static void set_end_of_service(executor_actor* self, command::call_details& call, instant since) {
+  call.served_until = call.down_by =
+      self->state.env->calendar.now() - std::chrono::floor<stamp::duration>(env::now_of(self) - since);
+}
+
+// The report of a stop is lost if the session ends first, so a later probe still has to say since when it was down.
+void follow_unserved(executor_actor* self, command::act_done& done) {
   auto& state = self->state;
   const auto known = state.unserved.find({done.resource, done.ordinal});
   if (known == state.unserved.end()) return;
-  if (state.view->action_of(known->first, done.act) == config::action::start)
-    state.unserved.erase(known);
-  else
-    known->second.is_stopped = true;
+  if (state.view->action_of(known->first, done.act) == config::action::start) return void(state.unserved.erase(known));
+  set_end_of_service(self, done.call, known->second.since);
+  known->second.is_stopped = true;
 }
 
 void add_last_service(executor_actor* self, command::probed& probe) {
   auto& state = self->state;
   const auto* configured = state.view->model().named(probe.resource.text).as_resource;
   if (const auto known = state.unserved.find({probe.resource, probe.ordinal}); known != state.unserved.end()) {
-    probe.call.served_until =
-        state.env->calendar.now() - std::chrono::floor<stamp::duration>(env::now_of(self) - known->second.since);
+    set_end_of_service(self, probe.call, known->second.since);
     known->second.is_stopped = true; // kept, because the report is lost if the session ends first
     if (probe.found == command::finding::started || probe.found == command::finding::promoted)
       state.unserved.erase(known);
   } else if (configured != nullptr && config::is_address(*configured) && probe.found == command::finding::started) {
-    probe.call.served_until = {}; // it has not been interrupted
+    probe.call.served_until = probe.call.down_by = {}; // it has not been interrupted
   }
 }
 
@@ -149,7 +152,7 @@ static void report_suspensions(executor_actor* self, instant now) {
   if (keeper.gaps.empty() || !state.contact->fresh(now) || state.view->here() != standing::active) return;
   address::addresses_served told{state.set.self};
   for (const auto& [name, gap] : std::exchange(keeper.gaps, {}))
-    told.addresses.push_back({name, gap.as_of(now), false});
+    told.addresses.push_back({name, gap.as_of(now), false, gap.gaps_as_of(now)});
   auto c = command::from_node(state.set.self,
                               command::address_report{state.set.self, state.view->session(), std::move(told)});
   self->request(state.set.ledger, caf::infinite, cluster::submit{"address-gaps", std::move(c)})
@@ -171,7 +174,7 @@ void suspend_unfit_addresses(executor_actor* self) {
   }
   if (next != keeper.suspended) {
     for (const auto& r : next)
-      if (!keeper.suspended.contains(r)) keeper.gaps[r].begin(now);
+      if (!keeper.suspended.contains(r)) keeper.gaps[r].begin(now, address::gap_cause::unfit);
     for (auto& [name, gap] : keeper.gaps)
       if (!next.contains(name)) gap.end(now);
     keeper.suspended = std::move(next);

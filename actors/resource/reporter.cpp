@@ -48,7 +48,7 @@ void reporter::settle_last() {
 }
 
 void reporter::begin_session(session_id session) {
-  *this = reporter(self_);
+  absence_ = std::exchange(*this, reporter(self_)).absence_;
   session_ = session;
 }
 
@@ -82,7 +82,8 @@ std::optional<command::report> reporter::next(const node_view& view, instant now
     drop_closed(view);
   }
   bool host_changed = host != host_accepted_;
-  if (!std::exchange(confirms_, false) && !host_changed) {
+  const bool owes_confirmation = absence_ > absence_accepted_;
+  if (!std::exchange(confirms_, false) && !host_changed && !owes_confirmation) {
     if (waiting_.empty()) return {};
     if (has_backlog && collects_probes(now)) {
       collects_until_ = *sent_at_ + probe_batch_interval;
@@ -100,7 +101,9 @@ std::optional<command::report> reporter::next(const node_view& view, instant now
     on_its_way_.push_back(std::move(*end));
   }
   waiting_.erase(waiting_.begin(), end);
-  return command::report{self_, session_, number_ + 1, on_its_way_, host_changed ? std::optional(host) : std::nullopt};
+  absence_sent_ = owes_confirmation && waiting_.empty() ? absence_ : log_index{};
+  return command::report{
+      self_, session_, number_ + 1, on_its_way_, host_changed ? std::optional(host) : std::nullopt, absence_sent_};
 }
 
 void reporter::answered(session_id of, const outcome& what) {
@@ -110,6 +113,7 @@ void reporter::answered(session_id of, const outcome& what) {
   if (what.refused == refusal::none) {
     ++number_;
     host_accepted_ = host_sent_;
+    absence_accepted_ = std::max(absence_accepted_, absence_sent_);
     refused_ = 0;
     return;
   }

@@ -31,6 +31,8 @@ public:
   void add(session_id of, command::report_item item);
   // The next report goes even if it is empty.
   void confirm_session() { confirms_ = true; }
+  // Before each call of next(): the absence to confirm once all else is reported, or 0.
+  void confirm(log_index absence) { absence_ = absence; }
   // The next report, if one may go now. It is under way until answered() or not_taken().
   // `has_backlog`: operations of this node wait for their turn.
   std::optional<command::report> next(const node_view& view, instant now, const command::host_status& host = {},
@@ -56,6 +58,7 @@ private:
   std::vector<command::report_item> on_its_way_;
   bool in_flight_ = false;
   bool confirms_ = false;
+  log_index absence_, absence_sent_, absence_accepted_;
   command::host_status host_sent_, host_accepted_;
   std::optional<log_index> resume_at_; // refused there: the view must have come so far
   std::optional<instant> retry_at_;

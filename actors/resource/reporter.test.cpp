@@ -193,4 +193,14 @@ TEST_CASE("a report is no larger than a batch of the log takes") {
   CHECK(d.sent->items.size() <= max_report_bytes / 1024);
 }
 
+TEST_CASE("an absence is confirmed once, by a report that may be empty") {
+  desk d;
+  d.core.confirm(log_index{7});
+  REQUIRE(d.next() == "1");
+  CHECK(d.sent->confirms == log_index{7});
+  REQUIRE(d.arrives() == refusal::none);
+  d.look();
+  CHECK(d.next().empty());
+}
+
 } // namespace troupe::resource::reporter_test

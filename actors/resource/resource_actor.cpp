@@ -60,9 +60,12 @@ void carry_out_one(instance_actor* self, tell& e) {
     if (mode == command::debug_mode::trace) done->note = done->call.output = "";
   }
   if (auto* call = details_in(e.item)) {
-    if (e.served_until)
-      call->served_until =
-          self->state.env->calendar.now() - std::chrono::floor<stamp::duration>(env::now_of(self) - *e.served_until);
+    if (e.served_until) {
+      call->down_by = self->state.env->calendar.now();
+      // Equal dates would say that this node has stopped the instance itself.
+      call->served_until = call->down_by - std::max(std::chrono::floor<stamp::duration>(env::now_of(self) - *e.served_until),
+                                                    stamp::duration{1});
+    }
     std::istringstream lines(call->output);
     for (std::string line; std::getline(lines, line);)
       self->state.env->log.write(env::log_level::warning, "agent", slice_of(self->state.set.self.who) + ": " + line);

@@ -9,7 +9,9 @@
 #include "actors/supervisor/node_loss/failing_nodes.hpp"
 #include "actors/supervisor/placement/moves.hpp"
 #include "actors/supervisor/placement/planner.hpp"
+#include "actors/supervisor/placement/stop_reasons.hpp"
 #include "actors/threads/offload.hpp"
+#include "messages/actions.hpp"
 
 #include <fmt/format.h>
 
@@ -79,6 +81,7 @@ void place(director_actor* self) {
   state.pace.ran(env::now_of(self), seen(self).config().resources.size(), nodes_probe);
   state.places_after_gate = state.places.gate_has_opened();
   state.placing_causes = state.places.started();
+  state.placed_at = std::exchange(state.placing_at, seen(self).index());
   place_now ask{{}, std::exchange(state.unplaced, {})};
   if (!std::exchange(state.planner_follows, true)) ask.whole = std::make_shared<const cluster::state>(seen(self));
   self->send(state.planner, std::move(ask));
@@ -103,6 +106,7 @@ void on_placed(director_actor* self, placed& p) {
   state.places.ended();
   auto items = state.places.changes(seen(self), std::move(p.news));
   for (auto& move : moves_of(seen(self), items)) say(self, env::log_level::info, move);
+  explain_moves(seen(self), items, state.placed_at);
   if (!items.empty())
     state.assigned_on_its_way =
         propose(self, command::assigned{std::move(items)}, reason::placement, state.placing_causes);
@@ -182,6 +186,8 @@ void advise_all(director_actor* self) {
 
 void on_steps(director_actor* self, steps_due& due) {
   for (auto& s : due.steps) {
+    if (auto* act = std::get_if<command::act>(&s.what); act && !config::brings_up(act->action))
+      act->why = reason_of_stop(seen(self), act->at);
     auto number = propose(self, std::move(s.what), s.why, std::move(s.causes));
     self->state.acts_on_their_way[number] = s.at;
   }

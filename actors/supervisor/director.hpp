@@ -56,6 +56,7 @@ struct director_state {
   std::optional<std::uint64_t> assigned_on_its_way;         // place() sees no state without it
   std::vector<command::command> outbox;
   std::vector<log_index> placing_causes;
+  log_index placed_at{}, placing_at{}; // how far the last two placements have seen the log
   std::vector<voter> candidates;  // for a vote
   bool places_after_gate = false; // the latest placement; see placing::gate_has_opened()
   std::vector<voter> should_vote; // if all is well

@@ -11,10 +11,15 @@ void result_reporter::follow(const cluster::member* m) {
   logged_session_ = m != nullptr && !cluster::is_written_off(*m) ? std::optional(m->session) : std::nullopt;
 }
 
+void result_reporter::follow(const address::tracking_results* record) {
+  logged_ = record != nullptr ? *record : address::tracking_results{};
+  for (auto& each : logged_.conditions) each.spells.clear();
+}
+
 void result_reporter::take(const cluster::state& whole) {
   follow(cluster::member_of(whole, self_));
   const auto* record = whole.find(cluster::tracking_key{self_});
-  logged_ = record != nullptr ? record->value : address::tracking_results{};
+  follow(record != nullptr ? &record->value : nullptr);
   index_ = whole.index();
 }
 
@@ -23,7 +28,7 @@ void result_reporter::take(const cluster::delta& news) {
     if (const auto* m = std::get_if<cluster::row_change<cluster::member_key>>(&each); m && m->key.node == self_)
       follow(m->now ? &m->now->value : nullptr);
     if (const auto* t = std::get_if<cluster::row_change<cluster::tracking_key>>(&each); t && t->key.node == self_)
-      logged_ = t->now ? t->now->value : address::tracking_results{};
+      follow(t->now ? &t->now->value : nullptr);
   }
   index_ = news.at;
 }
@@ -37,6 +42,12 @@ void result_reporter::session_is(session_id session) {
 std::optional<command::address_report> result_reporter::next(address::tracking_results results, instant now) {
   if (retry_at_ && *retry_at_ <= now) retry_at_.reset();
   if (waiting_ || retry_at_ || !has_joined() || index_ < lands_at_ || results == logged_) return std::nullopt;
+  for (auto& each : results.conditions) {
+    const auto before = std::ranges::lower_bound(logged_.conditions, each.id, {}, &address::condition_result::id);
+    if (address::has_failed(each.is) && before != logged_.conditions.end() && before->id == each.id &&
+        before->is == address::verdict::holds)
+      each = {each.id, address::verdict::falling};
+  }
   waiting_ = true;
   return command::address_report{self_, *session_, std::move(results)};
 }

@@ -2,6 +2,9 @@
 //
 // It compares with the state, not with what it has sent. A rejoin after the loss of this node therefore needs no rule
 // of its own.
+//
+// A command can wait for seconds while a cable is out, and would then move an address for a fault that is over. So a
+// failure is first reported as `falling`, and as `failed` only if it lasts until that has reached the log.
 #pragma once
 
 #include "actors/cluster/changes.hpp"
@@ -32,6 +35,7 @@ public:
 
 private:
   void follow(const cluster::member* m);
+  void follow(const address::tracking_results* record);
 
   node_name self_;
   std::optional<session_id> session_;

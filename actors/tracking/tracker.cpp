@@ -43,11 +43,31 @@ std::vector<due_check> tracker::start_checks(instant now) {
     if (running_.size() >= max_running_checks) break;
     auto& r = rows_.at(id);
     const auto& t = r.what.track;
+    r.started = now;
     r.due = now + t.interval;
     running_.insert(id);
     out.push_back({id, {t.http, t.tcp, t.command, t.timeout, std::nullopt}, r.left_processes});
   }
   return out;
+}
+
+void tracker::note_result(row& r, verdict next, instant tested_at) {
+  const bool was_failed = std::exchange(r.is, next) == verdict::failed;
+  if (next == verdict::holds || next == verdict::rising) {
+    if (was_failed && !r.spells.empty()) r.spells.back().recovered_at = tested_at;
+    r.passed_at = tested_at;
+    return r.failing_since.reset();
+  }
+  if (!r.failing_since) r.failing_since = tested_at;
+  if (next != verdict::failed || was_failed) return;
+  r.spells.push_back({r.passed_at, *r.failing_since});
+  if (r.spells.size() <= address::max_failed_spells) return;
+  const auto dropped = r.spells.front();
+  r.spells.erase(r.spells.begin());
+  auto& first = r.spells.front();
+  const auto ended = dropped.recovered_at.value_or(dropped.failed_at);
+  first.failed_at -= ended - dropped.failed_at;
+  if (first.passed_at) *first.passed_at -= ended - dropped.passed_at.value_or(dropped.failed_at);
 }
 
 void tracker::check_ended(condition_id id, const std::optional<std::string>& failure, bool left_processes) {
@@ -59,11 +79,10 @@ void tracker::check_ended(condition_id id, const std::optional<std::string>& fai
   const bool fails = failure.has_value();
   const bool had_failed = address::has_failed(r.is);
   if (r.is != verdict::unknown && fails != had_failed && ++r.streak < (fails ? r.what.track.fall : r.what.track.rise)) {
-    r.is = fails ? verdict::falling : verdict::rising;
-    return;
+    return note_result(r, fails ? verdict::falling : verdict::rising, r.started);
   }
   r.streak = 0;
-  r.is = fails ? verdict::failed : verdict::holds;
+  note_result(r, fails ? verdict::failed : verdict::holds, r.started);
   // The first cause stays. Later ones differ in times and port numbers, and each would be a log entry.
   if (!fails || !had_failed) r.cause = agents::sentence(failure.value_or(""));
 }
@@ -87,7 +106,7 @@ std::optional<agents::address::question> tracker::start_inspection(instant now) 
   return question;
 }
 
-void tracker::set_link(condition_id id, const agents::address::link_status& link) {
+void tracker::set_link(condition_id id, const agents::address::link_status& link, instant now) {
   using agents::address::link_state;
   const auto found = rows_.find(id);
   if (found == rows_.end()) return;
@@ -99,7 +118,8 @@ void tracker::set_link(condition_id id, const agents::address::link_status& link
   if (link.state == link_state::missing && !r.what.foreign)
     cause = name.empty() ? "no interface is in the network of " + config::to_text(*r.what.link)
                          : "interface " + name + " does not exist";
-  r.is = cause.empty() ? verdict::holds : verdict::failed;
+  if (r.passed_at && r.is == verdict::holds) r.passed_at = now; // the kernel reports a change at once
+  note_result(r, cause.empty() ? verdict::holds : verdict::failed, now);
   r.cause = agents::sentence(cause);
 }
 
@@ -115,7 +135,7 @@ void tracker::inspection_ended(const result<agents::address::survey>& found, ins
                 "a survey answers the whole question");
   for (std::size_t i = 0; i < asked.addresses.size(); ++i) {
     const auto& status = found->addresses[i];
-    set_link(asked.addresses[i], status.link);
+    set_link(asked.addresses[i], status.link, now);
     const auto at = rows_.find(asked.addresses[i]);
     if (at == rows_.end()) continue;
     auto& r = at->second;
@@ -123,7 +143,7 @@ void tracker::inspection_ended(const result<agents::address::survey>& found, ins
     if (!r.what.foreign && r.is == verdict::holds && !status.mac.empty())
       r.network = own_network{r.what.id, r.what.link->ip, status.link.interface, status.own_ip, status.mac};
   }
-  for (std::size_t i = 0; i < asked.interfaces.size(); ++i) set_link(asked.interfaces[i], found->interfaces[i]);
+  for (std::size_t i = 0; i < asked.interfaces.size(); ++i) set_link(asked.interfaces[i], found->interfaces[i], now);
 }
 
 void tracker::inspection_unsupported() {
@@ -145,6 +165,29 @@ address::tracking_results tracker::results(instant now) const {
     out.conditions.push_back({id, r.is, with_cause ? r.cause : std::string{}});
   }
   return out;
+}
+
+void tracker::add_spells(address::tracking_results& to, instant now, stamp date) const {
+  const auto date_of = [&](std::optional<instant> at) {
+    return at ? date - std::chrono::floor<stamp::duration>(now - *at) : stamp{};
+  };
+  for (auto& each : to.conditions)
+    if (const auto found = rows_.find(each.id); found != rows_.end() && !found->second.what.foreign)
+      for (const auto& own : found->second.spells)
+        each.spells.push_back({date_of(own.passed_at), date_of(own.failed_at), date_of(own.recovered_at)});
+}
+
+void tracker::spells_sent(const address::tracking_results& report) {
+  for (auto& [id, r] : rows_) r.spells_sent = 0;
+  for (const auto& each : report.conditions)
+    if (const auto found = rows_.find(each.id); found != rows_.end()) found->second.spells_sent = each.spells.size();
+}
+
+void tracker::spells_accepted() {
+  for (auto& [id, r] : rows_) {
+    const auto sent = std::min(std::exchange(r.spells_sent, 0), r.spells.size());
+    r.spells.erase(r.spells.begin(), r.spells.begin() + static_cast<std::ptrdiff_t>(sent));
+  }
 }
 
 std::vector<own_network> tracker::networks() const {

@@ -38,10 +38,19 @@ public:
   void inspection_unsupported(); // this daemon has no env.addresses
 
   [[nodiscard]] address::tracking_results results(instant now) const;
+  // The failures that the log does not have yet. Those that go with a report are forgotten when it is accepted.
+  void add_spells(address::tracking_results& to, instant now, stamp date) const;
+  void spells_sent(const address::tracking_results& report);
+  void spells_accepted();
   [[nodiscard]] std::vector<own_network> networks() const;
   [[nodiscard]] std::optional<instant> next_deadline(instant now) const;
 
 private:
+  struct spell {
+    std::optional<instant> passed_at;
+    instant failed_at{};
+    std::optional<instant> recovered_at{};
+  };
   struct row {
     cluster::address_condition what;
     address::verdict is = address::verdict::unknown;
@@ -51,8 +60,13 @@ private:
     instant reported_from{}; // while it is unknown
     bool left_processes = false;
     std::optional<own_network> network{};
+    instant started{}; // the latest check
+    std::optional<instant> passed_at{}, failing_since{};
+    std::vector<spell> spells{};
+    std::size_t spells_sent = 0;
   };
-  void set_link(address::condition_id id, const agents::address::link_status& link);
+  static void note_result(row& r, address::verdict next, instant tested_at);
+  void set_link(address::condition_id id, const agents::address::link_status& link, instant now);
 
   std::map<address::condition_id, row> rows_;
   std::set<address::condition_id> running_;

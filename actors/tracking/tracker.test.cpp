@@ -132,4 +132,25 @@ TEST_CASE("of an IPaddr2 resource only a lost carrier is reported") {
   }
 }
 
+TEST_CASE("a failure is kept with its last good and first failed test, until the log has it") {
+  bench b;
+  b.begin();
+  for (const bool fails : {false, false, true, true, false, false})
+    b.check(fails ? std::optional("refused") : std::nullopt);
+  const auto report = [&] {
+    auto out = b.core.results(b.now);
+    b.core.add_spells(out, b.now, stamp{1006s});
+    return out;
+  };
+  const auto spells = [&] {
+    const auto all = report();
+    return std::ranges::find(all.conditions, b.conditions[1].id, &address::condition_result::id)->spells;
+  };
+  CHECK(spells() == std::vector<address::failed_spell>{{stamp{1001s}, stamp{1002s}, stamp{1004s}}});
+  b.core.spells_sent(report());
+  CHECK(spells().size() == 1);
+  b.core.spells_accepted();
+  CHECK(spells().empty());
+}
+
 } // namespace troupe::tracking::tracker_test

@@ -161,12 +161,15 @@ void report(tracking_actor* self, instant now) {
   std::erase_if(results.networks, [&](const address::neighbourhood& n) {
     return !std::ranges::binary_search(results.conditions, n.link, {}, &address::condition_result::id);
   });
+  state.core.add_spells(results, now, state.env->calendar.now());
   if (state.env->plants) state.env->plants->before_track_report(results);
   auto next = state.reporter.next(std::move(results), now);
   if (!next) return;
+  state.core.spells_sent(std::get<address::tracking_results>(next->what));
   log_changes(state, std::get<address::tracking_results>(next->what));
   auto c = command::from_node(state.set.self, std::move(*next));
   const auto answered = [self](std::optional<outcome> answer) {
+    if (answer && answer->refused == refusal::none) self->state.core.spells_accepted();
     self->state.reporter.answered(answer, env::now_of(self));
     advance(self);
   };

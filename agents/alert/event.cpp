@@ -13,8 +13,8 @@ event_traits traits_of(event_type type) {
   case node_lost: return {.name = "node-lost", .severity = critical};
   case node_assumed_off: return {.name = "node-assumed-off", .severity = critical};
   case fork_resolved: return {.name = "fork-resolved", .severity = critical};
-  case quorum_lost: return {.name = "quorum-lost", .severity = critical, .local = true};
-  case quorum_regained: return {.name = "quorum-regained", .severity = critical, .local = true, .ends_fault = true};
+  case quorum_lost: return {.name = "quorum-lost", .severity = critical};
+  case quorum_regained: return {.name = "quorum-regained", .severity = critical, .ends_fault = true};
   case fenced: return {.name = "fenced", .severity = critical, .ends_fault = true};
   case fence_failed: return {.name = "fence-failed", .severity = critical, .folds = true};
   case device_unusable: return {.name = "device-unusable", .severity = warning, .folds = true};

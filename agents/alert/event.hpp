@@ -38,7 +38,6 @@ struct event_traits {
   std::string_view name;
   config::alert_severity severity;
   bool folds = false; // repeats may be held back and counted
-  bool local = false; // not in the cluster's log: the node that observes it sends it
   bool ends_fault = false;
 };
 event_traits traits_of(event_type type);
@@ -61,6 +60,7 @@ struct event {
   bool repeats_outage = false;          // the messages about an outage say the same
   std::uint64_t outage = 0;             // that it begins, continues or ends
   std::vector<std::string> resources{}; // of that outage
+  bool is_local = false;                // not in the cluster's log: the node that observes it sends it
 
   [[nodiscard]] std::string fact(const char* name) const { return facts.contains(name) ? facts.at(name) : ""; }
   [[nodiscard]] event_position position() const { return {at, part}; }

@@ -65,7 +65,27 @@ struct lease_confirmed {
   bool operator==(const lease_confirmed&) const = default;
 };
 
-// The time in which nobody served an address, as far as one daemon knows. Durations count back from the report.
+inline constexpr std::size_t max_service_gaps = 8;        // of one address; earlier ones are added to the second
+inline constexpr std::chrono::seconds save_gaps_every{2}; // so a gap with the cause `restart` may begin that much later
+
+enum class gap_cause : std::uint8_t {
+  peer,      // the other node served last
+  unknown,   // it began before this daemon did
+  no_quorum, // the others: this node served last
+  restart,
+  unfit,
+  shutdown,
+};
+
+// A time in which nobody served an address, as far as one daemon knows. Durations count back from the report.
+struct service_gap {
+  stamp::duration since{};
+  stamp::duration ended_ago{}; // 0 also while it lasts
+  gap_cause why{};
+  bool operator==(const service_gap&) const = default;
+};
+
+// Level 12 has only the sum of all gaps.
 struct interruption {
   stamp::duration since{};     // the first begin
   stamp::duration downtime{};  // of all interruptions since; 0: there was none
@@ -77,7 +97,8 @@ struct interruption {
 struct served_address {
   resource_name resource{};
   interruption gap{};
-  bool is_served = true; // false: only the gap is reported, which still lasts
+  bool is_served = true;           // false: only the gaps are reported
+  std::vector<service_gap> gaps{}; // feature::outage_ranges; oldest first
   bool operator==(const served_address&) const = default;
 };
 

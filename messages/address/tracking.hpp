@@ -7,6 +7,7 @@
 
 #include "messages/config/virtual_ip.hpp"
 #include "messages/types/ids.hpp"
+#include "messages/types/time.hpp"
 
 #include <cstdint>
 #include <string>
@@ -33,10 +34,22 @@ enum class verdict : std::uint8_t {
   return v == verdict::failed || v == verdict::rising;
 }
 
+inline constexpr std::size_t max_failed_spells = 8; // of one result; earlier ones are added to the first
+
+// A time in which a condition failed. A node sends dates, and the log has cluster time.
+struct failed_spell {
+  stamp passed_at{};    // the last good test before; 0: this daemon has seen none
+  stamp failed_at{};    // the first failed test
+  stamp recovered_at{}; // the first good test after; 0: there is none yet
+  bool operator==(const failed_spell&) const = default;
+};
+
 struct condition_result {
   condition_id id{};
   verdict is{};
   std::string cause{}; // of a failed condition, for people; may be empty
+  // Those that the log does not have yet. The record keeps the last that it got (feature::outage_ranges).
+  std::vector<failed_spell> spells{};
   bool operator==(const condition_result&) const = default;
 };
 

@@ -20,6 +20,7 @@ struct call_details {
   std::int32_t expected_exit_code = 0;
   std::string output{}; // the last lines; only of a failed call
   stamp served_until{}; // the last sign of health of an instance that has failed or is gone
+  stamp down_by{};      // the first sign that it no longer served (feature::outage_ranges)
   bool operator==(const call_details&) const = default;
 };
 

@@ -19,6 +19,7 @@
 #include "messages/config/patch.hpp"
 #include "messages/level.hpp"
 #include "messages/operations/operation.hpp"
+#include "messages/outages/cause.hpp"
 #include "messages/replication/records.hpp"
 #include "messages/types/compiled_once.hpp"
 
@@ -72,6 +73,7 @@ struct node_joined {
   session_id replaces{};               // its session before, 0 for none: compare-and-set
   std::uint32_t max_level = known_level; // what its program knows
   stamp last_contact{};                  // with a quorum, if it had lost that; 0: unknown
+  stamp ended_by{};                      // its previous daemon had ended by then; 0: unknown (feature::outage_ranges)
   bool operator==(const node_joined&) const = default;
 };
 struct node_left { // it drained and holds nothing
@@ -98,6 +100,7 @@ struct node_lost {
   std::string evidence{};
   std::chrono::milliseconds silence{}; // how long it had not answered; only for the history
   std::uint64_t off_plugs = 0;         // not 0: these proven plugs read off (cluster::level_identity)
+  bool is_stalled = false;             // it answers, and `silence` is that of its log (feature::outage_ranges)
   bool operator==(const node_lost&) const = default;
 };
 
@@ -161,6 +164,7 @@ struct placement {
 struct assignment {
   resource_name resource{};
   std::vector<placement> places{};     // sorted; empty: nowhere
+  std::optional<outages::cause> why{}; // an instance loses its place or role (feature::outage_ranges)
   bool operator==(const assignment&) const = default;
 };
 struct assigned {
@@ -198,6 +202,7 @@ struct act {
   std::vector<relies_on> ifs{};
   std::optional<node_name> migrate_to{}; // of a stop: the instance moves there by live migration
   debug_mode debug{};
+  std::optional<outages::cause> why{}; // of a stop or demotion (feature::outage_ranges)
   bool operator==(const act&) const = default;
 };
 struct withdraw { // the node answers `not_run`, or with a result
@@ -293,6 +298,9 @@ struct report {
   std::uint64_t number = 0;          // 1, 2, 3 ... within the session [K9]
   std::vector<report_item> items{};
   std::optional<host_status> host{}; // set when it has changed
+  // These two: feature::outage_ranges
+  log_index confirms{}; // outages::absence::entry: the node has reported all that happened before
+  stamp last_contact{}; // of a confirmation: as in node_joined
   bool operator==(const report&) const = default;
 };
 
@@ -441,6 +449,7 @@ struct quorum_regained {
   std::chrono::milliseconds missing{};   // how long there was no leader
   std::chrono::milliseconds uncounted{}; // the part of it in which cluster time stood still
   bool is_estimated = false;             // this daemon did not see the begin
+  bool was_away = false;                 // the others may have had a leader for longer (feature::outage_ranges)
   bool operator==(const quorum_regained&) const = default;
 };
 struct tick { // a deadline in the state is due

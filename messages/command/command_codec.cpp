@@ -162,6 +162,8 @@ void fill(wire_command::Builder b, const report& c) {
   for (unsigned i = 0; i < items.size(); ++i)
     std::visit([&](auto& item) { fill_item(items[i], item); }, c.items[i]);
   if (c.host) binding::write(w.initHost(), *c.host);
+  w.setConfirms(c.confirms.value);
+  w.setLastContact(to_wire(c.last_contact));
 }
 
 void fill(wire_command::Builder b, const assigned& c) {
@@ -249,6 +251,8 @@ report report_from(schema::Report::Reader r) {
   bounded(r.getItems().size(), max_report_items, "items of a report");
   for (auto item : r.getItems()) out.items.push_back(item_from(item));
   if (r.hasHost()) out.host = binding::read<host_status>(r.getHost());
+  out.confirms = log_index{r.getConfirms()};
+  out.last_contact = stamp_from(r.getLastContact());
   return out;
 }
 
@@ -345,6 +349,27 @@ result<command> decode(byte_view bytes) {
   return decode_canonical<wire_command>(bytes, {.max_bytes = max_encoded}, [](wire_command::Reader r) {
     return command{binding::read<provenance>(r.getFrom()), body_from(r)};
   });
+}
+
+void drop_newer_fields(body& what, std::uint32_t level) {
+  if (has(level, feature::outage_ranges)) return;
+  if (auto* c = std::get_if<node_joined>(&what)) c->ended_by = {};
+  if (auto* c = std::get_if<node_lost>(&what)) c->is_stalled = false;
+  if (auto* c = std::get_if<quorum_regained>(&what)) c->was_away = false;
+  if (auto* c = std::get_if<act>(&what)) c->why.reset();
+  if (auto* c = std::get_if<assigned>(&what))
+    for (auto& each : c->items) each.why.reset();
+  if (auto* c = std::get_if<report>(&what)) {
+    c->confirms = {};
+    c->last_contact = {};
+    for (auto& item : c->items)
+      if (auto* call = details_in(item)) call->down_by = {};
+  }
+  auto* told = std::get_if<address_report>(&what);
+  if (auto* c = told != nullptr ? std::get_if<address::tracking_results>(&told->what) : nullptr)
+    for (auto& each : c->conditions) each.spells.clear();
+  if (auto* c = told != nullptr ? std::get_if<address::addresses_served>(&told->what) : nullptr)
+    for (auto& each : c->addresses) each.gaps.clear();
 }
 
 bool can_encode(const body& what, std::uint32_t level) {

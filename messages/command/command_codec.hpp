@@ -15,5 +15,7 @@ byte_buffer encode(const command& c);
 result<command> decode(byte_view bytes);
 // False if a daemon of this level does not know the kind of the command, or of one of its items.
 bool can_encode(const body& what, std::uint32_t level);
+// Resets the fields that a daemon of this level does not know, and that only add to the records of outages.
+void drop_newer_fields(body& what, std::uint32_t level);
 
 } // namespace troupe::command

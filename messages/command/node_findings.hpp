@@ -3,6 +3,7 @@
 #pragma once
 
 #include "messages/types/ids.hpp"
+#include "messages/types/time.hpp"
 
 #include <string>
 #include <tuple>
@@ -79,6 +80,18 @@ struct former_findings {
   std::vector<command::published_finding> items{}; // not empty
   stamp due{};                                     // 0: the node is offline
   bool operator==(const former_findings&) const = default;
+};
+
+// See actors/cluster/reports/folded_findings.hpp.
+struct incident_key {
+  auto operator<=>(const incident_key&) const = default;
+};
+struct incident {
+  std::vector<node_name> nodes{};                  // sorted
+  std::vector<command::findings_changed> folded{}; // by author and source; only `raised`, which is not empty
+  stamp due{};
+  bool is_over = false; // all of the nodes are online
+  bool operator==(const incident&) const = default;
 };
 
 inline findings_key findings_key_of(const node_name& author, command::finding_source source) {

@@ -261,6 +261,13 @@ void read_record(wire_entry::Reader e, config::cluster_reader read_cluster, cons
     auto record = embedded::from_data<outages::quorum_gap>(e.getQuorumGap());
     return put(quorum_gap_key{record.entry}, record);
   }
+  case wire_entry::STEADY_CLOCK:
+    return put(steady_clock_key{}, embedded::from_data<outages::steady_clock>(e.getSteadyClock()));
+  case wire_entry::AVAILABILITY_LOG: {
+    auto record = embedded::from_data<outages::availability_log>(e.getAvailabilityLog());
+    return put(availability_log_key{record.subject}, record);
+  }
+  case wire_entry::INCIDENT: return put(incident_key{}, binding::read<incident>(e.getIncident()));
   case wire_entry::SYNC_SET: {
     auto record = embedded::from_data<replication::sync_set>(e.getSyncSet());
     return put(sync_set_key{record.resource}, record);

@@ -266,6 +266,15 @@ void fill(wire_entry::Builder e, const absence_key&, const outages::absence& rec
 void fill(wire_entry::Builder e, const quorum_gap_key&, const outages::quorum_gap& record) {
   e.setQuorumGap(embedded::as_data(record));
 }
+void fill(wire_entry::Builder e, const steady_clock_key&, const outages::steady_clock& record) {
+  e.setSteadyClock(embedded::as_data(record));
+}
+void fill(wire_entry::Builder e, const availability_log_key&, const outages::availability_log& record) {
+  e.setAvailabilityLog(embedded::as_data(record));
+}
+void fill(wire_entry::Builder e, const incident_key&, const incident& record) {
+  binding::write(e.initIncident(), record);
+}
 void fill(wire_entry::Builder e, const sync_set_key&, const replication::sync_set& record) {
   e.setSyncSet(embedded::as_data(record));
 }

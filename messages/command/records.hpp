@@ -7,6 +7,7 @@
 #include "messages/command/directive_origin.hpp"
 #include "messages/command/genesis.hpp"
 #include "messages/command/update_records.hpp"
+#include "messages/outages/availability_log.hpp"
 #include "messages/outages/outage.hpp"
 
 #include <compare>
@@ -205,6 +206,7 @@ struct assignment_key {
 struct assignment {
   std::vector<command::placement> places{};
   stamp unplaced_at{}; // when it lost its last place; 0 while it has one (feature::start_probes)
+  std::optional<outages::cause> why{}; // see command::assignment
   bool operator==(const assignment&) const = default;
 };
 
@@ -465,7 +467,8 @@ struct charter { // what makes it this cluster
   each(outage_key, outages::record) each(availability_key, outages::availability) each(absence_key, outages::absence) \
   each(former_findings_key, former_findings) each(quorum_gap_key, outages::quorum_gap) \
   each(sync_set_key, replication::sync_set) each(replica_scores_key, replication::replica_scores) \
-  each(double_run_key, double_run)
+  each(double_run_key, double_run) each(steady_clock_key, outages::steady_clock) \
+  each(availability_log_key, outages::availability_log) each(incident_key, incident)
 
 template <class Key>
 struct record_of;
@@ -487,7 +490,8 @@ using of_all_records = of_keys<Whole, Part, void TROUPE_RECORDS(TROUPE_AND_KEY)>
 template <class Key>
 inline constexpr bool is_account_key =
     std::is_same_v<Key, news_key> || std::is_same_v<Key, outage_key> || std::is_same_v<Key, availability_key> ||
-    std::is_same_v<Key, absence_key> || std::is_same_v<Key, former_findings_key> || std::is_same_v<Key, quorum_gap_key>;
+    std::is_same_v<Key, absence_key> || std::is_same_v<Key, former_findings_key> || std::is_same_v<Key, quorum_gap_key> ||
+    std::is_same_v<Key, steady_clock_key> || std::is_same_v<Key, availability_log_key> || std::is_same_v<Key, incident_key>;
 
 using record_key = of_all_records<std::variant, std::type_identity_t>;
 

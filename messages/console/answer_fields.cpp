@@ -219,6 +219,8 @@ static void fields(wire_fields& w, outage_list& x) {
   outage_list_field(w, "outages", x.outages);
   outage_list_field(w, "resources", x.resources);
   w("hasQuorum", x.has_quorum);
+  outage_list_field(w, "report", x.report);
+  w("asOf", x.as_of);
 }
 static bool is(wire_fields& w, token_list& x) {
   return w.member("tokens", x.tokens);

@@ -11,6 +11,7 @@
 #include "messages/console/refusal_cause.hpp"
 #include "messages/console/requests.hpp"
 #include "messages/console/status.hpp"
+#include "messages/outages/availability_log.hpp"
 #include "messages/types/compiled_once.hpp"
 
 #include <string>
@@ -49,10 +50,16 @@ struct event_list {
   bool operator==(const event_list&) const = default;
 };
 
+inline constexpr std::chrono::days usual_report_period{30};
+inline constexpr std::size_t max_report_days = 150'000; // of all lines; further lines have only their sums
+
 struct outage_list {
   std::vector<outages::account> outages{};        // oldest first
   std::vector<outages::availability> resources{}; // all that are configured
   bool has_quorum = true;
+  // Instead of the lists above, for ask_history::of_availability. `as_of` is 0 if the cluster level has no such report.
+  std::vector<outages::availability_line> report{};
+  stamp as_of{};
   bool operator==(const outage_list&) const = default;
 };
 

@@ -73,6 +73,7 @@ static bool is(wire_fields& w, ask_history& x) {
   w("withoutRoutine", x.filter.without_routine);
   w("onlyFencing", x.only_fencing);
   w("ofOutages", x.of_outages);
+  w("ofAvailability", x.of_availability);
   return w.member("history", x.last);
 }
 static bool is(wire_fields& w, init& x) {

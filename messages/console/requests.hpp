@@ -39,8 +39,9 @@ struct ask_actors {
 struct ask_history {
   std::uint32_t last = 20; // how many lines, the newest; at most max_history
   event_filter filter{};
-  bool only_fencing = false; // the retained fencing entries, without the filter
-  bool of_outages = false;   // answered with the whole outage_list instead
+  bool only_fencing = false;    // the retained fencing entries, without the filter
+  bool of_outages = false;      // answered with the whole outage_list instead
+  bool of_availability = false; // with `of_outages`: its report, for the subjects and the period of the filter
   bool operator==(const ask_history&) const = default;
 };
 struct init { // form a cluster

@@ -65,6 +65,11 @@ constexpr kind_entry entries[] = {
      "This node starts no resources alone< except {resources}>, because its data may be out of date",
      "Power on {nodes} and start trouped there, or fix the network. After a permanent loss, run {command}",
      "troupe recover"},
+    {pair_peer_down, "pair-peer-down", warning, scope::quorum, general,
+     "{nodes} is down or cut off<; {node} serves {resources}>",
+     "Only {nodes} votes, so the cluster accepts no request or configuration change until it returns",
+     "Power on {nodes} and start trouped there, or fix the network. After a permanent loss, run {command}",
+     "troupe recover"},
     {quorum_journals_lost, "quorum-journals-lost", critical, scope::quorum, general,
      "No quorum< for {time}>: too many voters have lost their journals ({nodes})", "",
      "If this persists, run {command} on a full node that still has its data<. {node} still belongs to the old "
@@ -625,7 +630,7 @@ constexpr kind_entry entries[] = {
     {alert_failing, "alert-failing", warning, scope::none, general, "{cause}", "", "Run {command} on {node}",
      "troupe alert test {name}"},
     {hook_failed, "hook-failed", warning, scope::none, general, "Hook {name} of {resource} failed on {node}: {cause}",
-     "", "Fix the hook. The next successful run on {node} clears this warning"},
+     "", "Fix the hook, then run {command}", run_cleanup, needs_quorum},
     {clock_skew, "clock-skew", notice, scope::none, general, "Clock skew: {node} is {time} {direction}",
      "Timestamps in its logs are wrong", "Check time synchronization with {command} on {node}", "timedatectl"},
 

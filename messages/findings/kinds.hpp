@@ -30,6 +30,7 @@ enum class finding_kind : std::uint8_t {
   quorum_needs_site,
   quorum_needs_fencing,
   quorum_needs_peer,
+  pair_peer_down,
   quorum_journals_lost,
   no_quorum,
   no_leader,

@@ -309,4 +309,26 @@ TEST_CASE("level 12: the bytes of a report of served addresses") {
   p.check_digests();
 }
 
+TEST_CASE("level 13: the bytes of what commands tell about outages") {
+  command_pins p;
+  p.level = 13;
+  const outages::cause why{outages::cause_kind::node_unfit, n1, db, "error", "user", log_index{1}};
+  const address::condition_result result{.id = address::condition_id{1}, .spells = {{stamp{1s}, stamp{2s}, stamp{3s}}}};
+  const address::served_address served{.resource = db, .gaps = {{2s, 1s, address::gap_cause::unfit}}};
+  const monitored failed{.resource = db, .call = {.served_until = stamp{1s}, .down_by = stamp{2s}}};
+  for (auto what : std::initializer_list<body>{
+           node_joined{.node = n1, .ended_by = stamp{1s}}, node_lost{.node = n1, .is_stalled = true},
+           quorum_regained{.missing = 2s, .was_away = true}, assigned{{{.resource = db, .why = why}}},
+           act{.at = {db, 0, n1}, .action = config::action::stop, .why = why},
+           report{.node = n1, .items = {failed}, .confirms = log_index{3}, .last_contact = stamp{4s}},
+           address_report{.node = n1, .what = address::tracking_results{{result}}},
+           address_report{.node = n1, .what = address::addresses_served{n2, {served}}}}) {
+    p.pin("bbc69661", what);
+    const auto whole = what;
+    drop_newer_fields(what, oldest_level);
+    CHECK(what != whole);
+  }
+  p.check_digests();
+}
+
 } // namespace troupe::frozen::commands_test

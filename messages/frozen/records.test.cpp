@@ -255,7 +255,7 @@ TEST_CASE("level 10: the bytes of every kind of record") {
                            pin_alerts_and_clocks, pin_operations, pin_addresses})
       pin(p, r);
   constexpr std::size_t kinds_of_level_12 = 5;
-  constexpr std::size_t kinds_of_level_13 = 3;
+  constexpr std::size_t kinds_of_level_13 = 7;
   p.check(std::variant_size_v<record_view> - kinds_of_level_12 - kinds_of_level_13);
 }
 
@@ -400,6 +400,39 @@ TEST_CASE("level 12: the bytes of the records of outages") {
   p.pin("cdea8112", news_key{log_index{1}}, {.what = {std::byte{1}}, .effects = {std::byte{2}}});
   const command::sent_events sent{{log_index{5}, 6}, {{log_index{2}, 1}}, {{log_index{3}, 4}}};
   p.pin("f7d89cb4", alert_progress_key{"alert"}, {.all = log_index{1}, .sent = {{"recipient", sent}}});
+  p.check_digests();
+}
+
+TEST_CASE("level 13: the bytes of the ranges of outages, of availability logs and of an incident") {
+  using namespace outages;
+  record_pins p;
+  p.pin("c3aa65d3", outage_key{1},
+        {.id = 1,
+         .uncertain = 2s,
+         .begin_range = 3s,
+         .counted = {{{stamp{4s}, stamp{7s}}}, {{stamp{5s}, stamp{6s}}}},
+         .continued_in = 8});
+  p.pin("d74c3669", availability_key{db},
+        {.resource = db,
+         .terms = {{n1, stamp{1s}, stamp{2s}, term::open}},
+         .passed = {address::condition_id{3}},
+         .subject = "web",
+         .correction = -4s,
+         .uncertain = 5s});
+  p.pin("8b5da7c2", absence_key{n1}, {n1, stamp{1s}, stamp{2s}, log_index{3}, stamp{4s}, true, true, true});
+  p.pin("a6140415", steady_clock_key{}, {1s, -2s, 3s, 4s});
+  p.pin("adc6dcd4", availability_log_key{"web"},
+        {"web",
+         stamp{1s},
+         stamp{2s},
+         {{stamp{3s}, stamp{4s}, spell_kind::planned, true, 5}},
+         {{stamp{24h}, 6s, 7s, 8s, 9s, 10, 11s}},
+         stamp{12s},
+         13,
+         stamp{48h},
+         14s});
+  p.pin("aa4e8904", incident_key{}, {{n1}, {{.node = n2, .raised = {{.kind = "kind", .node = n1}}}}, stamp{1s}, true});
+  p.pin("7eb44827", assignment_key{db}, {.why = outages::cause{outages::cause_kind::standby, n1}});
   p.check_digests();
 }
 

@@ -14,6 +14,7 @@ namespace troupe::outages {
 namespace text_detail {
 
 constexpr std::size_t max_named = 6; // resources in one line
+constexpr std::chrono::seconds least_shown_range{1};
 
 template <class Enum, std::size_t Count>
 std::string_view word_of(Enum value, const std::array<const char*, Count>& words) {
@@ -89,7 +90,9 @@ std::string cause_text(const record& o) {
   case cause_kind::resource_failed: return with_error(resource.text + " failed on " + node.text, error);
   case cause_kind::found_stopped: return "a probe found that " + resource.text + " no longer served on " + node.text;
   case cause_kind::unit_restarted: return "systemd restarted " + resource.text + " on " + node.text;
-  case cause_kind::address_unfit: return "the link or a track of " + resource.text + " failed on " + node.text;
+  case cause_kind::address_unfit:
+    return with_error("the link or a track of " + resource.text + " failed on " + node.text, error);
+  case cause_kind::node_unfit: return with_error(node.text + " became unfit", error);
   default: return "planned: " + request_text(o.why);
   }
 }
@@ -97,16 +100,19 @@ std::string cause_text(const record& o) {
 std::string doubt_text(const record& o) {
   switch (o.doubt) {
   case uncertainty::none:
-  case uncertainty::served_until_fenced: return {}; // see is_upper_bound()
+  case uncertainty::served_until_fenced: return {}; // see range_text()
   case uncertainty::not_fenced: return "; uncertain: the service may have continued there";
   case uncertainty::estimated_begin: break;
   }
-  return "; uncertain: the begin is estimated";
+  return o.begin_range == span{} ? "; uncertain: the begin is estimated" : ""; // else the range says it
 }
 
-// The service may have run without its daemon until the node was fenced.
-bool is_upper_bound(const record& o) {
-  return o.doubt == uncertainty::served_until_fenced;
+// "41s", "32s to 41s" or "up to 41s". Level 12 has no range for a service that ran without its daemon.
+std::string range_text(const account& a) {
+  const auto longest = length_text(a.downtime());
+  if (a.what.doubt == uncertainty::served_until_fenced && a.what.uncertain == span{}) return "up to " + longest;
+  const auto least = length_text(a.least_downtime());
+  return a.downtime() - a.least_downtime() < least_shown_range || least == longest ? longest : least + " to " + longest;
 }
 
 std::vector<std::string> names_in(const record& o, service_state state) {
@@ -136,6 +142,7 @@ std::string down_text(const record& o) {
 // `serves` introduces the nodes. A record is read long after its end, so only an alert may say "now on".
 std::string result_text(const record& o, const std::string& serves) {
   if (!o.is_over()) return o.down == o.affected ? "still down" : "still down: " + down_text(o);
+  if (o.continued_in != 0) return fmt::format("a failure followed, see outage {}", o.continued_in);
   const auto given_up = list_of(names_in(o, service_state::unwanted), o.given_up) + " stopped on request";
   if (places_of(o).empty()) return given_up;
   return serves + " " + places_of(o) + (o.given_up > 0 ? ", " + given_up : "");
@@ -167,8 +174,9 @@ std::string_view name_of(cause_kind kind) {
   constexpr std::array words{"node-lost",  "daemon-lost",     "node-rebooted",    "node-fenced",    "lease-expired",
                              "no-quorum",  "resource-failed", "found-stopped",    "unit-restarted", "address-unfit",
                              "standby",    "node-shutdown",   "cluster-shutdown", "move",           "restart",
-                             "switchover", "configuration",   "maintenance",      "placement",      "first-start"};
-  static_assert(words.size() == static_cast<std::size_t>(cause_kind::first_start) + 1);
+                             "switchover", "configuration",   "maintenance",      "placement",      "first-start",
+                             "node-unfit"};
+  static_assert(words.size() == static_cast<std::size_t>(cause_kind::node_unfit) + 1);
   return text_detail::word_of(kind, words);
 }
 
@@ -206,8 +214,7 @@ std::string resources_text(const record& o) {
 }
 
 std::string downtime_text(const account& a) {
-  return (text_detail::is_upper_bound(a.what) ? "down up to " : "down ") + length_text(a.downtime()) +
-         (a.what.is_over() ? "" : " so far");
+  return "down " + text_detail::range_text(a) + (a.what.is_over() ? "" : " so far");
 }
 
 const step* slow_action(const record& o) {
@@ -246,10 +253,11 @@ std::string step_text(const step& s) {
 std::string notice_text(const notice& n) {
   const auto& o = n.about.what;
   const auto length = length_text(n.about.downtime());
-  if (n.kind == notice_kind::ended)
-    return fmt::format("Outage {} is over: {} {} down for {}; {}. Cause: {}", o.id, resources_text(o),
+  if (n.kind == notice_kind::ended || n.kind == notice_kind::passed)
+    return fmt::format("Outage {}{}: {} {} down for {}; {}. Cause: {}", o.id,
+                       n.kind == notice_kind::ended ? " is over" : " was brief", resources_text(o),
                        o.affected == 1 ? "was" : "were",
-                       (o.affected == 1 && !text_detail::is_upper_bound(o) ? "" : "up to ") + length,
+                       o.affected == 1 ? text_detail::range_text(n.about) : "up to " + length,
                        text_detail::result_text(o, "now on"), text_detail::reason_text(o));
   auto text = fmt::format("Outage {}: ", o.id);
   if (o.is_over())

@@ -56,10 +56,26 @@ struct Interruption {
   isEstimated @3 :Bool;
 }
 
+enum GapCause {
+  peer @0;
+  unknown @1;
+  noQuorum @2;
+  restart @3;
+  unfit @4;
+  shutdown @5;
+}
+
+struct ServiceGap {
+  since @0 :Int64 $min(0);
+  endedAgo @1 :Int64 $min(0);
+  why @2 :GapCause;
+}
+
 struct ServedAddress {
   resource @0 :Text $min(1) $max(63);
   gap @1 :Interruption;
   isServed @2 :Bool = true;
+  gaps @3 :List(ServiceGap) $maxItems(8);
 }
 
 struct AddressesServed {

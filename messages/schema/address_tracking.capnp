@@ -15,10 +15,17 @@ enum Verdict {
   rising @4;
 }
 
+struct FailedSpell {
+  passedAt @0 :Int64;
+  failedAt @1 :Int64;
+  recoveredAt @2 :Int64;
+}
+
 struct ConditionResult {
   id @0 :UInt64;
   is @1 :Verdict;
   cause @2 :Text $max(512);
+  spells @3 :List(FailedSpell) $maxItems(8);
 }
 
 struct Neighbourhood {

@@ -6,6 +6,7 @@ using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("troupe::wire::command");
 
 using Config = import "config.capnp";
+using Outage = import "outage.capnp";
 
 using import "limits.capnp".max;
 using import "limits.capnp".maxItems;
@@ -93,6 +94,7 @@ struct Command {
       replaces @4 :UInt64;
       maxLevel @5 :UInt32;
       lastContact @48 :Int64;
+      endedBy @51 :Int64;
     }
     nodeLeft @6 :NodeLeft;
     detach @7 :Detach;
@@ -152,6 +154,7 @@ struct QuorumRegained $dense {
   missing @0 :Int64;        # milliseconds
   uncounted @1 :Int64;
   isEstimated @2 :Bool;
+  wasAway @3 :Bool;
 }
 
 struct CalendarOff $dense {
@@ -193,6 +196,7 @@ struct NodeLost $dense {
   evidence @2 :Text $max(.maxNote);
   silence @3 :UInt32 $saturated; # milliseconds
   offPlugs @4 :UInt64;
+  isStalled @5 :Bool;
 }
 
 struct ConfigSet {
@@ -276,6 +280,7 @@ struct Cleanup $dense {
 struct Assignment $dense {
   resource @0 :Text $max(Config.maxName);
   places @1 :List(Placement) $maxItems(.maxPlaces);
+  why @2 :Outage.Cause $sparse;
 }
 
 struct ReliesOn $dense {
@@ -293,6 +298,7 @@ struct Act $dense {
   ifs @3 :List(ReliesOn) $maxItems(.maxIfs);
   migrateTo @4 :Text $max(Config.maxName); # absent: not a live migration
   debug @5 :UInt8 $max(.lastDebugMode);
+  why @6 :Outage.Cause $sparse;
 }
 
 struct Withdraw $dense {
@@ -338,6 +344,8 @@ struct Report {
   number @2 :UInt64;
   items @3 :List(ReportItem);
   host @4 :HostStatus;
+  confirms @5 :UInt64;
+  lastContact @6 :Int64;
 }
 
 struct HostStatus $dense {
@@ -433,6 +441,7 @@ struct CallDetails $dense {
   expectedExitCode @3 :Int32;
   output @4 :Text $max(.maxAgentOutput) $sparse;
   servedUntil @5 :Int64;
+  downBy @6 :Int64;
 }
 
 struct StorageReport $dense {

@@ -71,6 +71,7 @@ struct Request @0xc3a58e2f70d1964b {
   caller @54 :Text;         # of status and config
   hasReview @55 :Bool;      # of order
   review @56 :Parts.ReviewTerms;
+  ofAvailability @57 :Bool; # of history
 }
 
 struct ChangeTerms {
@@ -89,6 +90,8 @@ struct OutageList {
   outages @0 :List(Data);
   resources @1 :List(Data);
   hasQuorum @2 :Bool;
+  report @3 :List(Data);
+  asOf @4 :Int64;
 }
 
 struct OperationList {

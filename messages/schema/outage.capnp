@@ -29,6 +29,7 @@ enum CauseKind {
   maintenance @17;
   placement @18;
   firstStart @19;
+  nodeUnfit @20;
 }
 
 struct Cause {
@@ -97,6 +98,16 @@ enum AlertState {
   deferred @3;
 }
 
+struct Period {
+  from @0 :Int64;
+  to @1 :Int64;
+}
+
+struct Downtime {
+  possible @0 :List(Period) $maxItems(16);
+  certain @1 :List(Period) $maxItems(16);
+}
+
 struct Record {
   id @0 :UInt64;
   entry @1 :UInt64;
@@ -122,6 +133,10 @@ struct Record {
   openedAt @21 :Int64;
   activeAt @22 :Int64;
   dueAt @23 :Int64;
+  uncertain @24 :Int64;
+  beginRange @25 :Int64;
+  counted @26 :Downtime;
+  continuedIn @27 :UInt64;
 }
 
 struct Account {
@@ -134,6 +149,13 @@ struct Totals {
   downtime @1 :Int64;
 }
 
+struct Term {
+  node @0 :Text $max(255);
+  from @1 :Int64;
+  until @2 :Int64;
+  latestUntil @3 :Int64;
+}
+
 struct Availability {
   resource @0 :Text $max(255);
   is @1 :ServiceState;
@@ -143,12 +165,29 @@ struct Availability {
   outage @5 :UInt64;
   unplanned @6 :Totals;
   planned @7 :Totals;
+  terms @8 :List(Term) $maxItems(4096);
+  passed @9 :List(UInt64) $maxItems(64);
+  subject @10 :Text $max(255);
+  correction @11 :Int64;
+  uncertain @12 :Int64;
+}
+
+struct SteadyClock {
+  skipped @0 :Int64;
+  ahead @1 :Int64;
+  credit @2 :Int64;
+  lastStep @3 :Int64;
 }
 
 struct Absence {
   node @0 :Text $max(255);
   from @1 :Int64;
   to @2 :Int64;
+  entry @3 :UInt64;
+  aloneFrom @4 :Int64;
+  ofCluster @5 :Bool;
+  isEstimated @6 :Bool;
+  isGuess @7 :Bool;
 }
 
 struct QuorumGap {
@@ -163,6 +202,7 @@ enum NoticeKind {
   began @0;
   overdue @1;
   ended @2;
+  passed @3;
 }
 
 struct Notice {
@@ -181,4 +221,49 @@ struct News {
   recoveries @1 :List(Recovery) $maxItems(4096);
   nodeReturned @2 :Bool;
   leaseExpired @3 :Bool;
+}
+
+# See messages/outages/availability_log.hpp.
+enum SpellKind {
+  unplanned @0;
+  planned @1;
+  stopped @2;
+}
+
+struct Spell {
+  from @0 :Int64;
+  to @1 :Int64;
+  kind @2 :SpellKind;
+  isCertain @3 :Bool;
+  outage @4 :UInt64;
+}
+
+struct DayTotals {
+  day @0 :Int64;
+  unplanned @1 :Int64;
+  planned @2 :Int64;
+  stopped @3 :Int64;
+  uncertain @4 :Int64;
+  outages @5 :UInt32;
+  longest @6 :Int64;
+}
+
+struct AvailabilityLog {
+  subject @0 :Text $max(255);
+  coveredFrom @1 :Int64;
+  stoppedSince @2 :Int64;
+  spells @3 :List(Spell) $maxItems(48);
+  days @4 :List(DayTotals) $maxItems(1024);
+  summedUntil @5 :Int64;
+  summedOutage @6 :UInt64;
+  summedDay @7 :Int64;
+  summedLength @8 :Int64;
+}
+
+struct AvailabilityLine {
+  subject @0 :Text $max(255);
+  from @1 :Int64;
+  to @2 :Int64;
+  sum @3 :DayTotals;
+  days @4 :List(DayTotals) $maxItems(1024);
 }

@@ -8,6 +8,7 @@ $Cxx.namespace("troupe::wire::state");
 
 using Config = import "config.capnp";
 using Command = import "command.capnp";
+using Outage = import "outage.capnp";
 
 using import "limits.capnp".max;
 using import "limits.capnp".maxItems;
@@ -69,6 +70,9 @@ struct Entry {
     syncSet @42 :Data;
     replicaScores @43 :Data;
     doubleRun @44 :DoubleRun;
+    steadyClock @45 :Data;
+    availabilityLog @46 :Data;
+    incident @47 :Incident;
   }
 }
 
@@ -76,12 +80,20 @@ struct Assignment $dense {
   resource @0 :Text $max(Config.maxName);
   places @1 :List(Command.Placement) $maxItems(Command.maxPlaces);
   unplacedAt @2 :Int64;
+  why @3 :Outage.Cause $sparse;
 }
 
 struct DoubleRun $dense {
   resource @0 :Text $max(Config.maxName);
   foundOn @1 :Text $max(Config.maxName);
   alsoOn @2 :List(Text) $max(Config.maxName) $maxItems(Config.maxNodes);
+}
+
+struct Incident $dense {
+  nodes @0 :List(Text) $max(Config.maxName) $maxItems(Config.maxNodes);
+  folded @1 :List(Command.FindingsChanged) $maxItems(Command.maxFindings);
+  due @2 :Int64;
+  isOver @3 :Bool;
 }
 
 struct FormerFindings {

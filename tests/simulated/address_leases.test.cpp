@@ -385,7 +385,7 @@ const std::string database = "[resource.db]\nagent = 'ocf:troupe:simulated'\nmon
 
 duration recorded_downtime(const leasing& c, const char* resource) {
   const auto& known = c.state.find(cluster::availability_key{resource_name{resource}})->value;
-  return known.planned.downtime + known.unplanned.downtime;
+  return known.planned.downtime + known.unplanned.downtime + known.correction;
 }
 
 void check_record(const leasing& c) {

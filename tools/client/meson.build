@@ -5,6 +5,7 @@ manual_sources = files('manual/command_line.cpp', 'manual/man_page.cpp')
 
 client_sources += files(
   'views/forecast/agent_times.cpp',
+  'views/availability.cpp',
   'views/claim_text.cpp',
   'views/colours.cpp',
   'views/config_text.cpp',
@@ -43,6 +44,7 @@ unit_tests += [['tools', files(
   'ask.test.cpp',
   'views/actors_text.test.cpp',
   'views/answer_text.test.cpp',
+  'views/availability.test.cpp',
   'views/claim_text.test.cpp',
   'views/config_text.test.cpp',
   'views/forecast/danger_text.test.cpp',

@@ -137,7 +137,7 @@ invariant_registry standard_invariants() {
   all.add("I6", "dependents wait for health checks", dependents_wait_for_checks);
   all.add("I10", "a node runs at most max-operations", operations_are_limited);
   all.add("I9", "fencing has a cause on the machines", fencing_has_a_cause);
-  all.add("I16", "no outage is missing, too short or never closed", outages_are_recorded);
+  all.add("I16", "no outage is missing, too short, too long, too vague or never closed", outages_are_recorded);
   all.add("I16", "when status says ok, every wanted service works", ok_is_true);
   all.add("I16", "a working plug is not blamed", plug_alarms_are_true);
   all.add("I16", "a promised loss is survived, and an accepted request costs no quorum or service", assurances_hold);

@@ -1,6 +1,7 @@
 #include "tools/troupe/history_pages.hpp"
 
 #include "messages/events/text.hpp"
+#include "tools/client/views/availability.hpp"
 #include "tools/client/views/json_values.hpp"
 #include "tools/client/views/outages.hpp"
 
@@ -93,6 +94,24 @@ int show_outages(const talk_options& o, const outage_selection& wanted) {
         outage_history::print_all(o, outage_history::selected(all, wanted), wanted.with_steps);
         return good;
       });
+}
+
+int show_availability(const talk_options& o, const console::event_filter& filter,
+                      const std::vector<std::string>& unknown_names) {
+  const console::ask_history question{.filter = filter, .of_outages = true, .of_availability = true};
+  return ask_for<console::outage_list>(o, question, [&](const console::outage_list& answer) -> int {
+    if (answer.as_of == stamp{})
+      return fail(o, because(refusal_kind::version_mismatch), std::string(no_availability_report));
+    for (const auto& name : unknown_names)
+      if (!std::ranges::contains(answer.report, name, &outages::availability_line::subject))
+        return fail(o, because(refusal_kind::unknown_name, {{"name", name}}),
+                    "there is no resource or group '" + name + "'. Run `troupe status` to list the names.");
+    if (o.json)
+      print(availability_json(answer, filter));
+    else
+      std::fputs(availability_text(answer, filter).c_str(), stdout);
+    return good;
+  });
 }
 
 namespace incident_search {

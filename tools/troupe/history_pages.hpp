@@ -34,6 +34,10 @@ struct outage_selection {
 
 int show_outages(const talk_options& o, const outage_selection& wanted);
 
+// troupe history --availability. `unknown_names` are not configured, and are refused unless they have a line.
+int show_availability(const talk_options& o, const console::event_filter& filter,
+                      const std::vector<std::string>& unknown_names);
+
 // Failed actions and fencing that happen while a command waits. The cluster may reach the result despite them.
 struct incident {
   std::string kind; // docs/reference/json.md#waitincidents

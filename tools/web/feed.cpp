@@ -2,6 +2,7 @@
 
 #include "actors/env/posix_basics.hpp"
 #include "tools/client/screens/judged.hpp"
+#include "tools/client/views/availability.hpp"
 #include "tools/client/views/status/status_findings.hpp"
 #include "tools/client/views/why_text.hpp"
 #include "tools/web/request.hpp"
@@ -45,7 +46,8 @@ std::string feed::age_event() const {
 
 // The question is asked again when this changes. Without quorum, an explanation changes while the log stands still.
 std::string feed::basis_in(const console::node_status& s) const {
-  if (const auto* h = std::get_if<console::ask_history>(&what_); h != nullptr && !h->only_fencing) return {};
+  if (const auto* h = std::get_if<console::ask_history>(&what_); h != nullptr && !h->only_fencing && !h->of_outages)
+    return {};
   if (std::holds_alternative<console::ask_config>(what_)) return std::to_string(s.cluster->configuration.value);
   auto out = std::to_string(s.cluster->index.value) + "/" + s.replica.leader.text;
   if (s.replica.leader.empty())
@@ -145,6 +147,12 @@ void feed::hear_history(const console::answer& a) {
   talk_.close();
   if (const auto* found = std::get_if<console::event_list>(&a))
     return tell_if_new(event_text("older", older_json(found->events, found->events.size() < page_of_events)), now_);
+  if (const auto* report = std::get_if<console::outage_list>(&a))
+    return tell_if_new(
+        event_text("availability", report->as_of != stamp{}
+                                       ? cli::availability_json(*report, {})
+                                       : nlohmann::ordered_json{{"why_not", cli::no_availability_report}}),
+        now_);
   explained_.reset();
   rests_ = true;
 }

@@ -1,6 +1,7 @@
 # troupe-web: the cluster in a browser. What it is told is pure; the page itself is part of the program.
 page_files = files('page/index.html', 'page/page.css', 'page/icon.svg', 'page/main.js', 'page/parts.js', 'page/overview.js',
   'page/map.js', 'page/failover.js', 'page/subjects.js', 'page/machinery.js', 'page/timeline.js',
+  'page/availability.js',
   'page/actions.js', 'page/connection.js', 'page/dialog.js', 'page/problems.js', 'page/freshness.js',
   'page/output.js', 'page/plan.js')
 page_source = custom_target('page-of-troupe-web', output: 'page.cpp', input: page_files,

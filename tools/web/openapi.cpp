@@ -57,6 +57,12 @@ constexpr const char* schemas = R"({
     "type": "object", "required": ["id", "cause", "planned", "began", "ended", "downtime_ms"], "properties": {
       "id": {"type": "integer"}, "cause": {"type": "string"}, "planned": {"type": "boolean"},
       "began": {"type": "string"}, "ended": {"type": ["string", "null"]}, "downtime_ms": {"type": "integer"}}}},
+  "Availability": {"type": "object", "required": ["since", "until", "services"], "properties": {
+    "since": {"type": "string"}, "until": {"type": "string"}, "services": {"type": "array", "items": {
+      "type": "object", "required": ["name", "percent", "unplanned_ms", "planned_ms", "outages"], "properties": {
+        "name": {"type": "string"}, "percent": {"type": ["number", "null"]}, "unplanned_ms": {"type": "integer"},
+        "planned_ms": {"type": "integer"}, "outages": {"type": "integer"}, "longest_ms": {"type": "integer"},
+        "covered_from": {"type": ["string", "null"]}, "covered_until": {"type": ["string", "null"]}}}}}},
   "Explanation": {"type": "object", "required": ["subject"], "properties": {"subject": {"type": "string"}}},
   "Operation": {"type": "object", "required": ["operation", "result"], "properties": {
     "operation": {"type": "integer"}, "result": {"type": "string"}}},

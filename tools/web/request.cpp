@@ -47,15 +47,16 @@ struct known_page {
   page is;
   bool has_subject;
 };
-constexpr std::array<known_page, 9> pages{{{"overview", page::overview, false},
-                                           {"timeline", page::timeline, false},
-                                           {"event", page::event, true},
-                                           {"fencing", page::fencing, false},
-                                           {"links", page::links, false},
-                                           {"actors", page::actors, true},
-                                           {"actor", page::actor, true},
-                                           {"service", page::service, true},
-                                           {"node", page::node, true}}};
+constexpr std::array<known_page, 10> pages{{{"overview", page::overview, false},
+                                            {"outages", page::overview, false},
+                                            {"timeline", page::timeline, false},
+                                            {"event", page::event, true},
+                                            {"fencing", page::fencing, false},
+                                            {"links", page::links, false},
+                                            {"actors", page::actors, true},
+                                            {"actor", page::actor, true},
+                                            {"service", page::service, true},
+                                            {"node", page::node, true}}};
 
 } // namespace request_detail
 
@@ -123,6 +124,7 @@ result<wanted_page> place_of(std::string_view query) {
     }
   }
   out.at = found->is;
+  out.has_availability = found->word == "outages";
   if (found->has_subject == out.subject.empty())
     return failure(found->has_subject ? "this page needs a `subject`" : "this page has no `subject`");
   const auto& number = out.at == page::event ? out.subject : out.detail;
@@ -131,12 +133,13 @@ result<wanted_page> place_of(std::string_view query) {
   return out;
 }
 
-std::optional<console::ask_history> history_question(const screens::place& p) {
+std::optional<console::ask_history> history_question(const wanted_page& p) {
   using request_detail::page;
   const auto before = [](const std::string& number, std::uint64_t margin) {
     const log_index end{parse_integer<std::uint64_t>(number).value_or(1) + margin};
     return console::ask_history{.last = page_of_events, .filter = {.before = end}};
   };
+  if (p.has_availability) return console::ask_history{.of_outages = true, .of_availability = true};
   if (p.at == page::fencing) return console::ask_history{.last = page_of_events, .only_fencing = true};
   if (p.at == page::event) return before(p.subject, page_of_events / 2); // with its causes and effects
   if (p.at == page::timeline && !p.detail.empty()) return before(p.detail, 0);

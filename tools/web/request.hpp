@@ -45,12 +45,14 @@ struct tab {
 };
 struct wanted_page : screens::place {
   tab in{};
+  bool has_availability = false;
 };
 // The page that a browser shows, by the query of its address: "page=service&subject=db&tab=NAME.TURN".
 result<wanted_page> place_of(std::string_view query);
 
 inline constexpr std::uint32_t page_of_events = 500; // as many as a watch of the cluster gets at once
-// For the events that a page needs besides the recent ones. The `detail` of the timeline is the index that ends it.
-std::optional<console::ask_history> history_question(const screens::place& p);
+// For the report or the events that a page needs besides the recent ones.
+// The `detail` of the timeline is the index that ends it.
+std::optional<console::ask_history> history_question(const wanted_page& p);
 
 } // namespace troupe::web

@@ -15,11 +15,16 @@ stamp from_date(stamp date, stamp calendar, stamp cluster_time) {
 
 template <class Visit>
 static void for_each_outage_date(command::command& c, Visit visit) {
-  if (auto* joined = std::get_if<command::node_joined>(&c.what)) visit(joined->last_contact);
+  if (auto* joined = std::get_if<command::node_joined>(&c.what)) visit(joined->last_contact), visit(joined->ended_by);
+  auto* told = std::get_if<command::address_report>(&c.what);
+  if (auto* results = told != nullptr ? std::get_if<address::tracking_results>(&told->what) : nullptr)
+    for (auto& each : results->conditions)
+      for (auto& spell : each.spells) visit(spell.passed_at), visit(spell.failed_at), visit(spell.recovered_at);
   auto* report = std::get_if<command::report>(&c.what);
   if (report == nullptr) return;
+  visit(report->last_contact);
   for (auto& item : report->items)
-    if (auto* call = command::details_in(item)) visit(call->served_until);
+    if (auto* call = command::details_in(item)) visit(call->served_until), visit(call->down_by);
 }
 
 void dates_to_cluster_time(command::command& c, stamp ours, stamp cluster_time) {

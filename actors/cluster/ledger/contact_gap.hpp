@@ -1,7 +1,8 @@
 // When this node last had contact with a quorum, before it lost it. Its next join carries that date, and outages that
 // nobody could record in time begin there. If it becomes the leader, it logs how long it had none. Pure.
 //
-// After a restart it is the last write to the data directory: even an idle cluster writes every 10 seconds.
+// After a restart it is the last write to the data directory: even an idle cluster writes every 10 seconds. A daemon
+// without quorum writes too, so it first saves the date in a file, its *mark*.
 #pragma once
 
 #include "messages/command/command.hpp"
@@ -19,12 +20,21 @@ public:
     , leaderless_since_(now)
     , before_start_(std::max(span(last_written, date), stamp::duration{})) {}
 
+  // An earlier daemon has left this mark.
+  void restore(stamp marked) {
+    found_mark_ = true;
+    if (!before_start_ || marked >= began_) return;
+    *before_start_ += span(marked, began_);
+    began_ = marked;
+  }
+
   // This node learns of a silence only when it has lasted, and often only from the next leader.
   void lost(instant last_contact, instant now, stamp date) {
     if (!ended_) return;
     const auto since = std::max(last_contact, *ended_);
     const bool was_stable = since - *ended_ > stable_after;
-    if (was_stable) {
+    if (was_stable || is_reported_) {
+      is_reported_ = false;
       began_ = date - std::chrono::floor<stamp::duration>(now - since);
       is_from_disk_ = false;
     }
@@ -61,9 +71,25 @@ public:
     return {before_start + std::max(watched, set_back), before_start + set_back, before_start_.has_value()};
   }
 
+  // The log has a record of the gap, so no later join concerns it.
+  void note_reported() { is_reported_ = ended_.has_value(); }
+
+  // What the mark should say; unset: there should be none. A gap that is shorter than `grace` needs none.
+  [[nodiscard]] std::optional<stamp> mark(instant now, duration grace) const {
+    const bool is_over = ended_ && (is_logged_ || is_reported_ || now >= *ended_ + stable_after);
+    const bool is_long = before_start_ || ended_.value_or(now) >= leaderless_since_ + grace;
+    return !is_over && is_long ? std::optional(began_) : std::nullopt;
+  }
+  [[nodiscard]] instant mark_changes_at(duration grace) const {
+    return ended_ ? *ended_ + stable_after : leaderless_since_ + grace;
+  }
+  // The previous daemon has left no mark, so it had quorum to its end.
+  [[nodiscard]] bool follows_sudden_end() const { return is_from_disk_ && !found_mark_; }
+
   // 0: there was no gap recently, or its begin is unknown. A light node writes no log.
   [[nodiscard]] stamp last_contact(instant now, bool is_light) const {
-    return (ended_ && now - *ended_ > explains_joins_for) || (is_light && is_from_disk_) ? stamp{} : began_;
+    const bool is_old = is_reported_ || (ended_ && now - *ended_ > explains_joins_for);
+    return is_old || (is_light && is_from_disk_) ? stamp{} : began_;
   }
 
 private:
@@ -79,6 +105,8 @@ private:
   stamp::duration set_back_by_{}; // the time that the log has not counted yet
   bool is_from_disk_ = true;
   bool is_logged_ = false;
+  bool is_reported_ = false;
+  bool found_mark_ = false;
 };
 
 } // namespace troupe::cluster

@@ -46,4 +46,16 @@ TEST_CASE("contact gap: it begins at the last contact, and includes what cluster
   CHECK(gap.as_command(instant{70s}) == quorum_regained{12s, 12s, false});
 }
 
+TEST_CASE("contact gap: a daemon that starts and ends without quorum does not move its begin") {
+  cluster::contact_gap first(stamp{100s}, instant{}, stamp{200s});
+  REQUIRE(first.mark(instant{}, 3s) == stamp{100s});
+  cluster::contact_gap second(stamp{260s}, instant{}, stamp{300s}); // the first one has written meanwhile
+  second.restore(stamp{100s});
+  CHECK(second.last_contact(instant{1s}, false) == stamp{100s});
+  second.regained(instant{5s});
+  CHECK(second.as_command(instant{5s}).missing == 205s);
+  second.note_logged();
+  CHECK_FALSE(second.mark(instant{5s}, 3s));
+}
+
 } // namespace troupe::contact_gap_test

@@ -45,6 +45,8 @@ static void deliver_due(ledger_actor* self) {
     if (d.what.from.at == stamp{}) d.what.from.at += stamp::duration{1}; // that would say nothing
     if (d.what.from.by.user) d.what.from.read_to = state.content.index();
     d.what.from.level = state.content.constitution().level;
+    add_last_contact(self, d.what.what);
+    command::drop_newer_fields(d.what.what, d.what.from.level);
     if (d.to == state.set.self) {
       if (state.leads) add_to_batch(self, std::move(d.what));
     } else {
@@ -84,6 +86,7 @@ void go_on(ledger_actor* self) {
   if (state.is_offloaded) return; // it is called again when the step has ended
   state.alarm.set(self, watch_import(self));
   state.alarm.set(self, watch_calendars(self));
+  state.alarm.set(self, keep_mark(self));
   void_orders(self, state.desk->expire(env::now_of(self), name_when_lapsed));
   propose_what_is_due(self);
   copy_secrets(self);
@@ -129,8 +132,6 @@ static void take_in(ledger_actor* self, submit& s, caf::response_promise promise
   // mean what they meant when it was said, whatever becomes of our calendar until there is a leader.
   s.what.from.at = state.env->calendar.now() -
                    std::chrono::floor<stamp::duration>(env::now_of(self).time_since_epoch());
-  if (auto* joins = std::get_if<command::node_joined>(&s.what.what))
-    joins->last_contact = state.gap.last_contact(env::now_of(self), config::is_light(state.content.config().value, state.set.self));
   std::optional<instant> until;
   if (s.patience) until = env::now_of(self) + *s.patience;
   const auto* change = std::get_if<command::config_set>(&s.what.what);
@@ -153,6 +154,7 @@ caf::behavior ledger(ledger_actor* self, env::environment* env, const watching::
   state.content = std::move(set.first);
   const auto today = env->calendar.now();
   state.gap = contact_gap(env->disk.last_written() != stamp{} ? env->disk.last_written() : today, env::now_of(self), today);
+  read_mark(self);
   note_time(self);
   state.desk = std::make_unique<front_desk>(conf::timers_of(set.formed.configuration).forward_retry);
   state.to_log = std::make_unique<proposer>(set.batch_bytes);
@@ -175,6 +177,7 @@ caf::behavior ledger(ledger_actor* self, env::environment* env, const watching::
       [=](const consensus::replace_state& r) { replace(self, r), then(); },
       [=](const consensus::leadership& l) { take_leadership(self, l), then(); },
       [=](consensus::half_elects& h) { elect_half(self, std::move(h)); },
+      [=](const mark_answered& a) { on_mark(self, a), then(); },
       [=](consensus::take_snapshot) { hand_in_snapshot(self); },
       [=](const consensus::proposal_answer& a) { on_answer(self, a), then(); },
       [=](submit& s) -> caf::result<told_outcome> {

@@ -93,6 +93,11 @@ struct ledger_state {
   std::optional<ticket> copying; // a secret_copies command at the desk
 
   contact_gap gap;
+  struct {
+    bool is_busy = true; // it is being read or written
+    std::optional<stamp> saved{};
+    bool has_sent = false; // this daemon has told the leader of the gap
+  } mark;                  // of the gap
 
   // on the leader
   bool leads = false;

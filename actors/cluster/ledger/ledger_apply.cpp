@@ -219,6 +219,7 @@ static bool finish_command(ledger_actor* self, log_index at, command_run& run, s
   // No leader logs a gap before any resource has served.
   if (std::holds_alternative<command::quorum_regained>(read->what) || state.content.all<availability_key>().empty())
     state.gap.note_logged();
+  if (done.answer.refused == refusal::none) note_gap_reports(self, *read);
   if (auto* removal = std::get_if<command::node_removal>(&read->what))
     if (removal->node == state.set.self && done.answer.refused == refusal::none)
       self->send(state.set.root, removal_requested{removal->session});

@@ -1,8 +1,6 @@
 // The ledger on the leader: commands of the whole cluster into batches, and what time makes due.
-#include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger/ledger_parts.hpp"
-#include "actors/cluster/outages/quorum_gap.hpp"
 #include "actors/cluster/trust/restrictions.hpp"
 #include "actors/history/describe.hpp"
 #include "messages/command/command_codec.hpp"
@@ -48,6 +46,7 @@ bool add_to_batch(ledger_actor* self, command::command c) {
   // The sender may have applied a raise of the level before this node. It will send the command again.
   if (!command::can_encode(c.what, state.content.constitution().level)) return false;
   if (!may_propose(self, c) || !state.to_log->wants(c.from.client, c.from.sequence)) return false;
+  command::drop_newer_fields(c.what, state.content.constitution().level);
   auto now = time_now(self);
   if (counts_cluster_time(state)) dates_to_cluster_time(c, state.env->calendar.now(), now);
   c.from.patience = {};
@@ -189,20 +188,7 @@ static void log_quorum_gap(ledger_actor* self) {
   command::command c;
   c.from.why = reason::result;
   c.from.by.node = state.set.self;
-  auto gap = state.gap.as_command(env::now_of(self));
-  // If the log has this node's departure, the others had quorum for some of that time: at least until the last command.
-  // An idle log may have had none for hours. The other nodes rejoin after a long gap, and then tell its length.
-  if (const auto* own = member_of(state.content, state.set.self); own == nullptr || !is_trusted(*own)) {
-    constexpr stamp::duration longest_guess = std::chrono::seconds{30};
-    const auto last = state.content.now();
-    const auto counted = span(last, time_now(self));
-    const auto by_date = span(date_of(state.content, last), state.env->calendar.now());
-    gap.missing = std::min({gap.missing, std::max(counted, by_date), longest_guess});
-    gap.uncounted = std::max(gap.missing - counted, stamp::duration{});
-    gap.is_estimated = true;
-  }
-  if (gap.missing > outage_rules::longest_age) gap = {.is_estimated = true};
-  c.what = gap;
+  c.what = quorum_gap_of(self);
   add_to_batch(self, std::move(c));
 }
 

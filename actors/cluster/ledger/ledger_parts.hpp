@@ -24,6 +24,18 @@ void forwarded(ledger_actor* self, const links::delivered& d);
 void change_leader(ledger_actor* self, const consensus::leadership& l);
 void elect_half(ledger_actor* self, consensus::half_elects h);
 
+// --- ledger_gaps.cpp ---
+struct mark_answered {
+  bool is_read = false;
+  env::disk_result outcome;
+};
+void read_mark(ledger_actor* self);
+void on_mark(ledger_actor* self, const mark_answered& answer);
+std::optional<instant> keep_mark(ledger_actor* self); // when to look again
+void add_last_contact(ledger_actor* self, command::body& what);
+void note_gap_reports(ledger_actor* self, const command::command& accepted);
+command::quorum_regained quorum_gap_of(ledger_actor* self);
+
 // --- ledger_calendars.cpp ---
 void take_leadership(ledger_actor* self, consensus::leadership l); // change_leader(), when the dates are right
 std::optional<instant> watch_calendars(ledger_actor* self);        // when to look again

@@ -35,9 +35,12 @@ std::vector<outages::availability> availabilities(const state& s, stamp now) {
   for (const auto& [name, configured] : s.config().resources) {
     const auto* stored = s.find(availability_key{name});
     auto& a = out.emplace_back(stored != nullptr ? stored->value : outages::availability{name});
+    a.terms.clear();
     if (a.is != outages::service_state::down) continue;
     const auto& o = s.find(outage_key{a.outage})->value;
-    const auto so_far = outage_rules::date_for(s, o, std::max(now, s.now())) - a.since;
+    const auto until = std::max(now, s.now());
+    const auto so_far = s.find(steady_clock_key{}) != nullptr ? outage_rules::steady_time(s, until) - a.since
+                                                              : outage_rules::date_for(s, o, until) - a.since;
     (o.is_planned() ? a.planned : a.unplanned).downtime += std::max(so_far, outages::span{});
   }
   return out;

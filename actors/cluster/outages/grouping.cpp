@@ -2,125 +2,151 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/outages/notices.hpp"
+#include "actors/cluster/outages/serving.hpp"
 #include "messages/config/node_kinds.hpp"
-
-#include <algorithm>
 
 namespace troupe::cluster::outage_rules {
 
-using outages::cause_kind;
-
 namespace grouping_detail {
 
-// An outage without a step for so long explains only the outages of its dependents.
-constexpr std::chrono::seconds recently{60};
-// Nodes that lose power together report last contacts that differ by the pause between idle writes.
-constexpr std::chrono::seconds contact_spread{15};
+using outages::cause_kind;
+using outages::record;
 
-bool is_same_request(const outages::cause& a, const outages::cause& b) {
-  return a.kind == b.kind && a.request == b.request && a.request != log_index{};
+// An outage without a step for so long explains only the outages of its dependents.
+bool is_recent(const state& s, const record& o) {
+  return s.now() <= o.active_at + std::chrono::seconds{60};
 }
+
+class search {
+public:
+  search(const state& s, const outage_book& book, const outages::availability& a, const onset& first)
+    : s_(s)
+    , book_(book)
+    , a_(a)
+    , first_(first)
+    , why_(first.why) {}
+
+  [[nodiscard]] const record* run() const {
+    if (outages::is_of_node(why_.kind) && first_.is_own_fault) return with_same_node();
+    const bool is_planned = outages::is_planned(why_.kind);
+    const auto is_same_request = [&](const record& o) {
+      return o.why.kind == why_.kind && o.why.request == why_.request && (!o.is_over() || is_recent(s_, o));
+    };
+    if (const auto* same = is_planned && why_.request != log_index{} ? newest(is_same_request) : nullptr) return same;
+    // A request explains a stop better than the outage of a neighbour.
+    if (!is_planned || why_.kind == cause_kind::placement || first_.is_own_fault)
+      if (const auto* related = of_relative()) return related;
+    if (const auto* related = !is_planned && first_.back_for ? past_of_relative() : nullptr) return related;
+    if (is_planned) return nullptr;
+    const auto* same = newest([&](const record& o) {
+      return !o.is_planned() && o.why.node == why_.node && o.why.resource == why_.resource && is_recent(s_, o) &&
+             (first_.is_own_fault ? o.why.kind == why_.kind && !o.is_over() : true);
+    });
+    return same != nullptr || outages::is_of_node(why_.kind) ? same : relapse();
+  }
+
+private:
+  template <class Test>
+  [[nodiscard]] const record* newest(Test test) const {
+    const auto all = book_.all();
+    const auto found = std::ranges::find_if(all, [&](const record* o) { return test(*o); });
+    return found != all.end() ? *found : nullptr;
+  }
+
+  [[nodiscard]] const record* outage_of(const resource_name& resource) const {
+    const auto* known = resource != a_.resource ? s_.find(availability_key{resource}) : nullptr;
+    return known != nullptr && known->value.is == outages::service_state::down ? book_.find(known->value.outage)
+                                                                               : nullptr;
+  }
+
+  // The ranges of the two begins meet. Nodes without quorum stop their resources one after the other.
+  [[nodiscard]] bool began_together(const record& o) const {
+    const bool is_silence = o.why.kind == cause_kind::node_lost && why_.kind == cause_kind::node_lost;
+    const auto slack = tolerate_of(s_) + (is_silence ? outages::span{} : time_to_stop(s_));
+    const auto now = book_.now(o);
+    return now - first_.age <= o.began + o.begin_range + slack &&
+           o.began - slack <= now - first_.certain_for.value_or(first_.age);
+  }
+
+  [[nodiscard]] const record* with_same_node() const {
+    const auto* configured = config::find_node(s_.config().value, why_.node);
+    const auto* of_host = configured != nullptr ? outage_of(configured->runs_in) : nullptr;
+    if (of_host != nullptr && !of_host->is_planned()) return of_host;
+    return newest([&](const record& o) {
+      // A resource that has served since has had a second outage.
+      if (o.is_planned() || (o.id == a_.outage && o.is_over())) return false;
+      // The failure of a resource explains the fencing of its node, but not a power loss.
+      const bool follows = outages::is_of_node(o.why.kind) || why_.kind == cause_kind::node_fenced;
+      return (outages::is_of_node(o.why.kind) && began_together(o)) ||
+             (follows && !o.is_over() && names_node(o, why_.node) && is_recent(s_, o));
+    });
+  }
+
+  [[nodiscard]] const record* of_relative() const {
+    if (book_.ongoing().empty()) return nullptr;
+    const auto related = relatives_of(s_, a_.resource);
+    for (const auto& each : related.all) {
+      const auto* o = outage_of(each);
+      if (o == nullptr || (o->is_planned() && !outages::is_planned(why_.kind))) continue;
+      if (is_recent(s_, *o) || related.dependencies.contains(each)) return o;
+    }
+    return nullptr;
+  }
+
+  // The log hears of an interruption that is over, so the outage of a relative at that time may be over too.
+  [[nodiscard]] const record* past_of_relative() const {
+    const auto related = relatives_of(s_, a_.resource).all;
+    return newest([&](const record& o) {
+      const auto now = book_.now(o);
+      return !o.is_planned() && now - first_.age < o.changed && o.began < now - *first_.back_for &&
+             std::ranges::any_of(
+                 o.resources,
+                 [&](const auto& each) {
+                   return each.resource != a_.resource && std::ranges::contains(related, each.resource);
+                 });
+    });
+  }
+
+  [[nodiscard]] const record* relapse() const {
+    const auto is_failure = [](const record* o) {
+      return o != nullptr && !o->is_planned() && !outages::is_of_node(o->why.kind);
+    };
+    const auto* failed = why_.resource != a_.resource ? s_.find(availability_key{why_.resource}) : nullptr;
+    const auto* o = failed != nullptr ? book_.find(failed->value.outage) : nullptr;
+    if (!is_failure(o)) o = book_.find(a_.outage);
+    return is_failure(o) && s_.now() <= o->active_at + relapse_within ? o : nullptr;
+  }
+
+  const state& s_;
+  const outage_book& book_;
+  const outages::availability& a_;
+  const onset& first_;
+  const outages::cause& why_;
+};
 
 } // namespace grouping_detail
 
-bool names_node(const outages::record& o, const node_name& node) {
-  return o.why.node == node || std::ranges::count(o.other_nodes, node) > 0;
-}
-
-outages::record* outage_grouping::claim_expiry(const node_name& lost) {
-  for (const auto& [key, stored] : s_.all<outage_key>()) {
-    const auto& before = stored.value;
-    // A reboot shows only in a new session.
-    const auto& m = *member_of(s_, lost);
-    const bool is_of_session = m.boot == s_.index() ? !before.is_over() : before.entry.value >= m.session.value;
-    if (before.why.kind == cause_kind::lease_expired && before.why.node == lost && is_recent(before) && is_of_session)
-      expired_ = key.id;
-  }
-  return expired_ != 0 ? &book_.edit(expired_) : nullptr;
-}
-
-bool outage_grouping::is_recent(const outages::record& o) const {
-  return s_.now() <= o.active_at + grouping_detail::recently;
-}
-
-const outages::record* outage_grouping::outage_of(const resource_name& resource) const {
-  const auto* known = s_.find(availability_key{resource});
-  return known != nullptr && known->value.is == outages::service_state::down ? book_.find(known->value.outage)
-                                                                             : nullptr;
-}
-
-const outages::record* outage_grouping::with_same_node(const onset& first) const {
-  if (expired_ != 0) return book_.find(expired_);
-  const auto* configured = config::find_node(s_.config().value, first.why.node);
-  if (const auto* of_host = configured != nullptr ? outage_of(configured->runs_in) : nullptr) return of_host;
-  const auto tolerate = std::chrono::ceil<outages::span>(s_.config().value.tolerate);
-  for (const auto* o : book_.ongoing()) {
-    if (o->is_planned()) continue;
-    const auto is_silence = [](cause_kind kind, outages::uncertainty doubt) {
-      return kind == cause_kind::node_lost && doubt != outages::uncertainty::estimated_begin;
-    };
-    const bool is_exact = is_silence(o->why.kind, o->doubt) && is_silence(first.why.kind, first.doubt);
-    const auto spread = is_exact ? tolerate : 3 * tolerate + grouping_detail::contact_spread;
-    const bool together =
-        outages::is_of_node(o->why.kind) && std::chrono::abs(span(o->began, book_.now(*o) - first.age)) <= spread;
-    // The failure of a resource explains the fencing of its node, but not a power loss.
-    const bool follows = outages::is_of_node(o->why.kind) || first.why.kind == cause_kind::node_fenced;
-    if (together || (follows && names_node(*o, first.why.node) && is_recent(*o))) return o;
-  }
-  return nullptr;
-}
-
-const outages::record* outage_grouping::with_same_request(const outages::cause& why) const {
-  const auto& all = s_.all<outage_key>();
-  for (auto at = all.rbegin(); at != all.rend() && at->second.value.entry > why.request; ++at)
-    if (const auto* o = book_.find(at->first.id);
-        grouping_detail::is_same_request(o->why, why) && (!o->is_over() || is_recent(*o)))
-      return o;
-  return nullptr;
-}
-
-const outages::record* outage_grouping::of_relative(const resource_name& resource, const onset& first) {
-  const auto& related = onsets_.relatives_of(resource);
-  for (const auto& each : related.all) {
-    const auto* o = outage_of(each);
-    if (o == nullptr || (o->is_planned() && !outages::is_planned(first.why.kind))) continue;
-    if (is_recent(*o) || related.dependencies.contains(each)) return o;
-  }
-  return nullptr;
-}
-
-const outages::record* outage_grouping::relapse_of(const outages::availability& a, const outages::cause& why) const {
-  const auto* failed = s_.find(availability_key{why.resource});
-  const auto* o = book_.find(failed != nullptr && why.resource != a.resource ? failed->value.outage : a.outage);
-  if (o == nullptr || o->is_planned() || outages::is_of_node(o->why.kind)) o = book_.find(a.outage);
-  if (o == nullptr || o->is_planned() || outages::is_of_node(o->why.kind)) return nullptr;
-  return s_.now() <= o->active_at + relapse_within ? o : nullptr;
-}
-
-const outages::record* outage_grouping::outage_to_join(const outages::availability& a, const onset& first) {
-  const auto kind = first.why.kind;
-  if (outages::is_of_node(kind) && first.is_own_fault) return with_same_node(first);
-  if (outages::is_planned(kind) && first.why.request != log_index{})
-    if (const auto* same = with_same_request(first.why)) return same;
-  // A request explains a stop better than the outage of a neighbour.
-  if (!outages::is_planned(kind) || kind == cause_kind::placement || first.is_own_fault)
-    if (const auto* related = of_relative(a.resource, first)) return related;
-  if (outages::is_planned(kind)) return nullptr;
-  for (const auto* o : book_.ongoing())
-    if (o->why.kind == kind && o->why.node == first.why.node && o->why.resource == first.why.resource && is_recent(*o))
-      return o;
-  return outages::is_of_node(kind) ? nullptr : relapse_of(a, first.why);
-}
-
-outages::record& outage_grouping::outage_for(const outages::availability& a, const onset& first) {
-  if (const auto* same = outage_to_join(a, first)) return book_.edit(same->id);
-  auto alike = book_.ongoing();
+outages::record& outage_for(const state& s, outage_book& book, const outages::availability& a, const onset& first) {
+  if (const auto* same = grouping_detail::search(s, book, a, first).run()) return book.edit(same->id);
+  auto alike = book.ongoing();
   std::erase_if(alike,
                 [&](const outages::record* o) { return o->is_planned() != outages::is_planned(first.why.kind); });
-  if (alike.size() < outages::max_ongoing) return book_.add(first.why);
-  auto& newest = book_.edit(alike.front()->id);
+  if (alike.size() < outages::max_ongoing) return book.add(first.why);
+  auto& newest = book.edit(alike.front()->id);
   newest.has_other_causes = true;
   return newest;
+}
+
+// A reboot shows only in a new session.
+const outages::record* expiry_before_loss(const state& s, const outage_book& book, const node_name& lost) {
+  const auto& m = *member_of(s, lost);
+  for (const auto* o : book.all()) {
+    const bool is_of_session = m.boot == s.index() ? !o->is_over() : o->entry.value >= m.session.value;
+    if (o->why.kind == outages::cause_kind::lease_expired && o->why.node == lost && grouping_detail::is_recent(s, *o) &&
+        is_of_session)
+      return o;
+  }
+  return nullptr;
 }
 
 } // namespace troupe::cluster::outage_rules

@@ -10,10 +10,20 @@ inline constexpr std::chrono::seconds overdue_after{30};   // without progress, 
 inline constexpr std::chrono::seconds shortest_hold{10};   // of the all-clear after a failure
 inline constexpr std::chrono::seconds relapse_within{120}; // also the longest hold
 
-// For the records that the command has edited, and those that are due.
-std::vector<outages::notice> decide_notices(const state& s, const command::command& c, outage_book& book);
+inline constexpr std::chrono::seconds brief{1}; // an outage that is no longer sends one warning
 
-[[nodiscard]] outages::notice notice_of(const state& s, outages::notice_kind kind, const outages::record& o);
+using notice_rule = std::optional<outages::notice_kind> (*)(const state&, const command::command&, outages::record&);
+[[nodiscard]] std::optional<outages::notice_kind> decide_notice(const state& s, const command::command& c,
+                                                                outages::record& o);
+// Applies the rule to the records that the command has edited, and to those that are due, and writes them.
+void commit_with_notices(transaction& t, const command::command& c, outage_book& book, notice_rule decide);
+
+// The parts of the rule.
+outages::notice_kind announce(const state& s, const command::command& c, outages::record& o);
+void restart_timer(const state& s, outages::record& o);
+[[nodiscard]] std::optional<outages::notice_kind> overdue_or_ended(const state& s, outages::record& o);
+// The voter of a pair has returned, and its peer may be about to report that it has long served the addresses.
+[[nodiscard]] bool awaits_stand_in(const state& s, const outages::record& o);
 
 [[nodiscard]] std::optional<stamp> next_notice(const state& s);
 

@@ -1,55 +1,40 @@
-// Why a resource has stopped serving, and since when.
+// Why an instance has stopped serving, and since when.
 #pragma once
 
-#include "actors/cluster/outages/serving.hpp"
+#include "actors/cluster/state.hpp"
 
 namespace troupe::cluster::outage_rules {
 
+// Longer is taken for a wrong clock.
+inline constexpr outages::span longest_age = std::chrono::days{365};
+
+// Lengths count back from the command.
 struct onset {
   outages::cause why{};
-  outages::span age{}; // how long before this command
+  outages::span age{}; // of the last sign that it served
   outages::uncertainty doubt{};
-  bool is_own_fault = true; // false: the cluster stops a healthy instance
+  bool is_own_fault = true;                                   // false: the cluster stops a healthy instance
+  std::optional<outages::span> certain_for = outages::span{}; // of the first sign that it did not; unset: it may go on
+  std::optional<outages::span> back_for{};                    // it serves again
 };
 
-// Reads the state after the command.
-class onset_finder {
-public:
-  onset_finder(const state& s, const command::command& c)
-    : s_(s)
-    , c_(c) {}
-
-  // `before` served until this command.
-  [[nodiscard]] onset of(const outages::availability& before);
-  // Of the resources on a node that this command declares lost, fenced or rebooted.
-  [[nodiscard]] std::optional<onset> of_node(const node_name& node) const;
-  // What this command tells about an earlier end of the instance on this node.
-  [[nodiscard]] std::optional<onset> evidence_about(const resource_name& resource, const node_name& node);
-  // The same for an instance that counts as serving before and after this command.
-  [[nodiscard]] std::optional<onset> past_interruption(const resource_name& resource, const node_name& node);
-  // The instance on this node turns out to have ended without quorum, and all others have started since.
-  [[nodiscard]] std::optional<onset> before_replacement(const resource_name& resource, const node_name& node);
-  [[nodiscard]] const relatives& relatives_of(const resource_name& resource);
-
-private:
-  [[nodiscard]] outages::span age_of(stamp cluster_time) const;
-  [[nodiscard]] std::optional<outages::span> age_of_absence(const node_name& node) const;
-  [[nodiscard]] onset since_quorum_gap(onset first) const;
-  [[nodiscard]] std::optional<onset> of_instance(const resource_name& resource, const node_name& node) const;
-  [[nodiscard]] onset of_loss(const command::node_lost& c) const;
-  [[nodiscard]] std::optional<onset> of_restart(const resource_name& resource, const node_name& node) const;
-  [[nodiscard]] const command::report_item* item_about(const command::report& r, const resource_name& resource);
-  [[nodiscard]] onset of_report(const command::report& r, const resource_name& resource);
-  [[nodiscard]] onset of_probe(const node_name& node, const command::probed& p) const;
-  [[nodiscard]] outages::cause of_stop(const resource_name& resource, const node_name& node);
-
-  const state& s_;
-  const command::command& c_;
-  std::map<resource_name, const command::report_item*> items_;
-  std::optional<std::pair<resource_name, relatives>> relatives_; // of the resource that was asked about last
-};
+[[nodiscard]] inline outages::span tolerate_of(const state& s) {
+  return std::chrono::ceil<outages::span>(s.config().value.tolerate);
+}
+// A silent node is lost after this time at most, and a node without quorum stops its resources.
+[[nodiscard]] inline outages::span time_to_stop(const state& s) {
+  return 3 * tolerate_of(s);
+}
 
 // Cuts between words, so that no part of a password escapes the masks.
-[[nodiscard]] std::string short_error(const std::string& note);
+[[nodiscard]] inline std::string short_error(const std::string& note) {
+  if (note.size() <= outages::max_error) return note;
+  const auto end = note.find_last_of(" \n", outages::max_error);
+  return note.substr(0, end == std::string::npos ? 0 : end) + " ...";
+}
+
+[[nodiscard]] inline bool names_node(const outages::record& o, const node_name& node) {
+  return o.why.node == node || std::ranges::contains(o.other_nodes, node);
+}
 
 } // namespace troupe::cluster::outage_rules

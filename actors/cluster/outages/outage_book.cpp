@@ -1,30 +1,118 @@
 #include "actors/cluster/outages/outage_book.hpp"
 
 #include "actors/cluster/calendars.hpp"
+#include "actors/cluster/outages/onset.hpp"
 
 #include <algorithm>
 
 namespace troupe::cluster::outage_rules {
 
-stamp date_for(const state& s, const outages::record& o, stamp cluster_time) {
-  return std::max(date_of(s, cluster_time), o.opened + span(o.opened_at, cluster_time));
+stamp steady_time(const state& s, stamp cluster_time) {
+  const auto* clock = s.find(steady_clock_key{});
+  return clock != nullptr ? cluster_time + clock->value.skipped : cluster_time;
 }
 
-void keep_present_dates(transaction& t) {
+// After a restart, only dates can tell how long all nodes were off, and the leader's own clock may have been wrong.
+static bool relies_on_dates(const state& s) {
+  return std::ranges::any_of(s.all<absence_key>(), [](const auto& row) { return row.second.value.is_estimated; }) ||
+         std::ranges::any_of(s.all<outage_key>(), [](const auto& row) {
+           return !row.second.value.is_over() && row.second.value.doubt == outages::uncertainty::estimated_begin;
+         });
+}
+
+// Both the dates and a new leader tell how long cluster time has stood still, in either order. It counts once.
+void follow_clock(transaction& t, const command::command& c) {
   const auto& s = t.now();
-  outage_book book(t);
-  for (const auto* ongoing : book.ongoing()) {
-    auto& o = book.edit(ongoing->id);
-    o.opened = date_for(s, o, s.now());
-    o.opened_at = s.now();
+  const auto ahead = span(s.now(), date_of(s, s.now()));
+  const auto* stored = s.find(steady_clock_key{});
+  auto clock = stored != nullptr ? stored->value : outages::steady_clock{.ahead = ahead};
+  if (ahead != clock.ahead) {
+    const auto step = std::max(ahead - std::exchange(clock.ahead, ahead), {});
+    clock.last_step = std::max(step - std::exchange(clock.credit, {}), {});
+    if (clock.last_step > longest_age || !relies_on_dates(s)) clock.last_step = {};
+    clock.skipped += clock.last_step;
   }
-  book.commit();
+  if (const auto* gap = std::get_if<command::quorum_regained>(&c.what)) {
+    const bool follows_step = stored != nullptr && stored->version.next() == t.at();
+    clock.credit = std::max(gap->uncounted - (follows_step ? clock.last_step : outages::span{}), {});
+    clock.skipped += clock.credit;
+    clock.last_step = {};
+  }
+  clock.skipped = std::min(clock.skipped, 1000 * millennium);
+  t.put(steady_clock_key{}, clock);
+}
+
+stamp date_for(const state& s, const outages::record& o, stamp cluster_time) {
+  const auto own = date_in(o, steady_time(s, cluster_time));
+  return s.find(steady_clock_key{}) != nullptr ? own : std::max(own, date_of(s, cluster_time));
+}
+
+static void update_begin(outages::record& o) {
+  const auto& [possible, certain] = o.counted;
+  if (possible.empty() || date_in(o, possible.front().from) > o.began) return;
+  o.began = date_in(o, possible.front().from);
+  const auto latest = certain.empty() ? possible.front().to : std::min(possible.front().to, certain.front().from);
+  o.begin_range = std::max(latest - possible.front().from, {});
+}
+
+static void keep_newest(outages::downtime& counted) {
+  for (auto* all : {&counted.possible, &counted.certain})
+    if (all->size() > outages::max_periods) all->erase(all->begin(), all->end() - outages::max_periods);
+}
+
+static void set_uncertain(outages::record& o, outages::span next) {
+  const bool is_resolved = o.uncertain > outages::span{} && next <= outages::span{};
+  if (is_resolved && o.doubt == outages::uncertainty::estimated_begin) o.doubt = {};
+  o.uncertain = std::max(next, {});
+}
+
+void count(outages::record& o, const outages::downtime& more) {
+  auto& [possible, certain] = o.counted;
+  const auto added = length_of(without(more.possible, possible));
+  possible = united(possible, more.possible);
+  const auto proved = without(common(more.certain, possible), certain);
+  certain = united(certain, proved);
+  o.downtime += added;
+  set_uncertain(o, o.uncertain + added - length_of(proved));
+  update_begin(o);
+  keep_newest(o.counted);
+}
+
+void uncount(outages::record& o, const outages::periods& served) {
+  auto& [possible, certain] = o.counted;
+  const auto removed = common(possible, served);
+  if (removed.empty()) return;
+  const bool has_begin = date_in(o, possible.front().from) == o.began;
+  o.downtime -= length_of(removed);
+  set_uncertain(o, o.uncertain - length_of(without(removed, certain)));
+  possible = without(possible, served);
+  certain = without(certain, served);
+  if (has_begin && !possible.empty()) o.began = date_in(o, possible.front().from);
+  update_begin(o);
+  if (o.is_over()) o.changed = possible.empty() ? o.began : date_in(o, possible.back().to);
+  keep_newest(o.counted);
+}
+
+void catch_up(outages::record& o, stamp now, bool is_certain) {
+  if (o.is_over()) return;
+  const auto since = outages::merged({{o.opened_at + span(o.opened, o.changed), now}});
+  count(o, {since, is_certain ? since : outages::periods{}});
+  o.changed = std::max(o.changed, date_in(o, now));
 }
 
 const outages::record* outage_book::find(std::uint64_t id) const {
   if (const auto own = edited_.find(id); own != edited_.end()) return &own->second;
   const auto* stored = t_.now().find(outage_key{id});
   return stored != nullptr ? &stored->value : nullptr;
+}
+
+std::vector<const outages::record*> outage_book::all() const {
+  std::vector<const outages::record*> out;
+  for (const auto& [key, stored] : t_.now().all<outage_key>())
+    if (!edited_.contains(key.id)) out.push_back(&stored.value);
+  for (const auto& [id, own] : edited_) out.push_back(&own);
+  std::ranges::sort(out, std::greater{}, &outages::record::id);
+  return out;
 }
 
 std::vector<const outages::record*> outage_book::ongoing() const {
@@ -55,7 +143,7 @@ outages::record& outage_book::add(outages::cause why) {
                         .began = today,
                         .changed = today,
                         .opened = today,
-                        .opened_at = s.now()};
+                        .opened_at = steady_time(s, s.now())};
 }
 
 std::vector<outages::record> outage_book::commit() {

@@ -5,12 +5,22 @@
 
 namespace troupe::cluster::outage_rules {
 
-// The date by the record's own clock. That clock also counts the time in which all nodes were off, and never falls
-// behind cluster time, so a wall clock that is set back shortens no outage.
-[[nodiscard]] stamp date_for(const state& s, const outages::record& o, stamp cluster_time);
+// See outages::steady_clock. At level 12 this is cluster time.
+[[nodiscard]] stamp steady_time(const state& s, stamp cluster_time);
+// After the effect of each command.
+void follow_clock(transaction& t, const command::command& c);
 
-// Before the clocks are set back: each ongoing outage continues from the date that it has reached.
-void keep_present_dates(transaction& t);
+// The date by the record's own clock, which goes on in steady time from the date at which the record was made.
+[[nodiscard]] stamp date_for(const state& s, const outages::record& o, stamp cluster_time);
+[[nodiscard]] inline stamp date_in(const outages::record& o, stamp steady) {
+  return o.opened + span(o.opened_at, steady);
+}
+
+// Adds the downtime of one resource, or takes back what turns out to have been served.
+void count(outages::record& o, const outages::downtime& more);
+void uncount(outages::record& o, const outages::periods& served);
+// Counts the present interruption, if there is one, up to the steady time `now`.
+void catch_up(outages::record& o, stamp now, bool is_certain);
 
 class outage_book {
 public:
@@ -18,7 +28,8 @@ public:
     : t_(t) {}
 
   [[nodiscard]] const outages::record* find(std::uint64_t id) const;
-  [[nodiscard]] std::vector<const outages::record*> ongoing() const; // newest first
+  [[nodiscard]] std::vector<const outages::record*> all() const; // these two: newest first
+  [[nodiscard]] std::vector<const outages::record*> ongoing() const;
   outages::record& edit(std::uint64_t id);
   outages::record& add(outages::cause why);
 

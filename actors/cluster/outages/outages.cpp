@@ -1,27 +1,28 @@
 #include "actors/cluster/outages/outages.hpp"
 
-#include "actors/cluster/calendars.hpp"
+#include "actors/cluster/addresses/plain_pair.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/outages/absences.hpp"
+#include "actors/cluster/outages/bookkeeper.hpp"
+#include "actors/cluster/outages/evidence.hpp"
 #include "actors/cluster/outages/grouping.hpp"
+#include "actors/cluster/outages/level12/outages.hpp"
 #include "actors/cluster/outages/notices.hpp"
-#include "actors/cluster/outages/quorum_gap.hpp"
 #include "actors/cluster/outages/reported_gaps.hpp"
 #include "actors/cluster/outages/scope.hpp"
+#include "actors/cluster/outages/serving.hpp"
 #include "actors/cluster/outages/steps.hpp"
-#include "actors/cluster/reports/kept_news.hpp"
-
-#include <algorithm>
+#include "actors/cluster/outages/terms.hpp"
+#include "actors/cluster/readiness.hpp"
 
 namespace troupe::cluster::outage_rules {
 
 namespace outages_detail {
 
 using outages::availability;
-using outages::cause_kind;
-using outages::record;
 using outages::service_state;
-
-constexpr std::chrono::milliseconds noticeable{500}; // a later word about the begin differs by its own delay
+using outages::term;
+using holder_set = std::set<holder_key>;
 
 class tracker {
 public:
@@ -30,257 +31,250 @@ public:
     , s_(t.now())
     , c_(c)
     , book_(t)
-    , onsets_(s_, c)
-    , gaps_(s_, c)
-    , grouping_(s_, book_, onsets_) {}
+    , keeper_(t, book_)
+    , evidence_(s_, c)
+    , gaps_(s_, c, keeper_) {
+    if (const auto* report = std::get_if<command::report>(&c.what)) author_ = report->node;
+    if (const auto* report = std::get_if<command::address_report>(&c.what)) {
+      results_ = std::get_if<address::tracking_results>(&report->what);
+      if (results_ != nullptr) author_ = report->node;
+    }
+  }
 
   void run() {
-    const auto [resources, wishes_changed] = scope_of(t_, c_);
+    auto concerned = scope_of(t_, c_);
+    wishes_changed_ = concerned.wishes_changed;
     follow_fencing(s_, c_, book_);
-    if (const auto* lost = std::get_if<command::node_lost>(&c_.what)) explain_expiry(lost->node);
-    if (const auto* joined = std::get_if<command::node_joined>(&c_.what)) explain_expiry(joined->node);
-    for (const auto& [resource, holders] : resources) enter_reported_gap(resource);
+    if (const auto* gap = std::get_if<command::quorum_regained>(&c_.what)) follow_quorum_gap(*gap);
+    if (const auto* lost = std::get_if<command::node_lost>(&c_.what)) explain_expiry(lost->node, concerned);
+    if (const auto* joined = std::get_if<command::node_joined>(&c_.what)) explain_expiry(joined->node, concerned);
+    if (results_ != nullptr) add_addresses(concerned);
+    gaps_.add_service(t_);
+    // The outages in progress first, because the command may end them or give them a new cause.
     std::vector<const decltype(scope::resources)::value_type*> in_order;
-    for (const auto& each : resources) in_order.push_back(&each);
-    // The outages in progress first, because the command may give them a new cause.
-    std::stable_partition(in_order.begin(), in_order.end(),
-                          [&](const auto* each) { return grouping_.outage_of(each->first) != nullptr; });
-    for (const auto* each : in_order) follow(each->first, each->second, wishes_changed);
-    auto notices = decide_notices(s_, c_, book_);
-    for (const auto& dropped : book_.commit())
-      if (dropped.alert != outages::alert_state::none && dropped.alert != outages::alert_state::deferred)
-        notices.push_back(notice_of(s_, outages::notice_kind::ended, dropped));
-    keep_notices(t_, c_, std::move(notices));
+    for (const auto& each : concerned.resources) in_order.push_back(&each);
+    std::ranges::stable_partition(in_order, [&](const auto* each) {
+      const auto* known = s_.find(availability_key{each->first});
+      return known != nullptr && known->value.is == service_state::down;
+    });
+    for (const auto* each : in_order) follow(each->first, each->second);
+    keeper_.commit();
+    commit_with_notices(t_, c_, book_, decide_notice);
   }
 
 private:
-  void follow(const resource_name& resource, const std::set<holder_key>& holders, bool wishes_changed) {
+  void add_addresses(scope& to) const {
+    for (const auto* r : tracked_resources(s_.config().value)) {
+      if (!config::is_address(*r)) continue;
+      auto& holders = to.resources[r->name];
+      if (holder_on(s_, r->name, author_) != nullptr)
+        holders.insert({r->name, 0, author_, member_of(s_, author_)->boot});
+    }
+  }
+
+  // A start may have ended or a track recovered without quorum, and the nodes of a pair decide by themselves.
+  void follow_quorum_gap(const command::quorum_regained& gap) {
+    note_quorum_gap(t_, gap);
+    std::vector<availability_key> down;
+    for (const auto& [key, known] : s_.all<availability_key>())
+      if (known.value.is == service_state::down) down.push_back(key);
+    for (const auto& key : down)
+      t_.update(key, [&](availability& a) {
+        const auto from = std::max(a.since, keeper_.now() - gap.missing);
+        const auto may_recover = [&](const holder_key&, const holder& h) {
+          return h.open || check_wait_of(h) != nullptr || !a.passed.empty();
+        };
+        if (fails_over_in_pair(s_, a.resource) || any_holder_of(s_, a.resource, may_recover))
+          a.terms.push_back({{}, from, from, keeper_.now()});
+        keeper_.settle(a);
+        trim_terms(a.terms);
+      });
+  }
+
+  // The outage of an expired address lease gets the loss or reboot of its node as its cause.
+  void explain_expiry(const node_name& node, scope& concerned) {
+    const auto fault = evidence_.of_node(node);
+    const auto* o = fault ? expiry_before_loss(s_, book_, node) : nullptr;
+    if (o == nullptr) return;
+    for (const auto& each : o->resources)
+      if (each.from == node) concerned.resources[each.resource].insert({each.resource, 0, node, {}});
+    book_.edit(o->id).why = fault->why;
+  }
+
+  void follow(const resource_name& resource, const holder_set& holders) {
     const auto* stored = s_.find(availability_key{resource});
     auto a = stored != nullptr ? stored->value : availability{resource};
+    const auto before = std::pair{a.subject, a.is == service_state::unwanted};
     if (standing_of(s_, resource) == nullptr) {
-      if (a.is == service_state::down) leave_outage(a, service_state::unwanted);
+      if (a.is == service_state::down) keeper_.leave(a, service_state::unwanted);
+      keeper_.logs().check(a.subject);
       return t_.erase(availability_key{resource});
     }
-    const bool was_primary = std::exchange(a.as_primary, needs_primary(s_, resource));
-    if (a.as_primary && !was_primary && a.is == service_state::serving) a.is = service_state::unwanted;
-    auto node = serving_node(s_, a);
-    if (node && a.is == service_state::down && was_primary == a.as_primary && !is_word_of(*node) &&
-        !gaps_.has(resource))
-      node.reset();
-    if (a.outage != 0) begin_earlier(a, holders);
-    if (node && a.is == service_state::serving) {
-      const auto past =
-          node == a.node ? onsets_.past_interruption(resource, a.node) : onsets_.before_replacement(resource, a.node);
-      if (past && past->age > noticeable) enter_outage(a, *past);
-    }
-    if (a.is == service_state::down) gaps_.correct_begin(a, book_);
-    const bool was_down = a.is == service_state::down;
-    if (!node && !was_down) begin_if_wanted(a, holders);
-    if (a.is == service_state::down) follow_steps(a, holders, was_down);
-    if (node) a.node = *node;
-    if (was_down && (node || (wishes_changed && !is_wanted(s_, resource))))
-      leave_outage(a, node ? service_state::serving : service_state::unwanted);
-    if (node && a.is != service_state::serving) {
-      a.is = service_state::serving;
-      a.since = date_of(s_, s_.now());
+    const bool has_new_role = follow_configuration(a);
+    const auto nodes = serving_nodes(a);
+    for (const auto& node : nodes)
+      if (!has_open_term(a.terms, node) && (has_new_role || may_begin(a, node))) begin_term(a, node);
+    if (a.is == service_state::down) follow_steps(a, holders, true);
+    end_outage(a);
+    const auto outage_before = a.is == service_state::down ? a.outage : 0;
+    shorten_terms(a, nodes, holders);
+    if (a.is == service_state::serving && !has_open_term(a.terms)) a.is = service_state::unwanted;
+    follow_setbacks(a, holders);
+    if (a.is == service_state::down && a.outage != outage_before) follow_steps(a, holders, false);
+    if (a.is == service_state::unwanted) a.terms.clear();
+    if (a.is == service_state::serving && !has_open_term(a.terms, a.node))
+      a.node = std::ranges::find(a.terms, term::open, &term::until)->node;
+    trim_terms(a.terms);
+    if (before != std::pair{a.subject, a.is == service_state::unwanted}) {
+      keeper_.logs().check(before.first);
+      keeper_.logs().check(a.subject);
     }
     if (stored != nullptr || a.is != service_state::unwanted) t_.put(availability_key{resource}, std::move(a));
   }
 
-  // All begin before the first one ends, so that the addresses of one report share an outage.
-  void enter_reported_gap(const resource_name& resource) {
-    const auto* stored = gaps_.has(resource) ? s_.find(availability_key{resource}) : nullptr;
-    if (stored == nullptr || stored->value.is != service_state::serving) return;
-    auto a = stored->value;
-    if (!gaps_.reopen_guessed(a, book_))
-      if (const auto missed = gaps_.missed_onset(a)) enter_outage(a, *missed);
-    t_.put(availability_key{resource}, std::move(a));
+  // Returns whether another role counts from now on.
+  bool follow_configuration(availability& a) {
+    if (auto subject = subject_of(s_, a.resource); subject != a.subject) {
+      keeper_.settle(a);
+      a.subject = std::move(subject);
+    }
+    std::vector<address::condition_id> passed;
+    for (const auto& c : vital_conditions(s_, a.resource)) {
+      const auto has_passed = [&](const auto& row) {
+        const auto* found = result_of(s_, row.first.node, c.id);
+        return found != nullptr && (found->is == address::verdict::holds ||
+                                    (!found->spells.empty() && found->spells.back().passed_at != stamp{}));
+      };
+      if (std::ranges::contains(a.passed, c.id) || std::ranges::any_of(s_.all<tracking_key>(), has_passed))
+        passed.push_back(c.id);
+    }
+    std::ranges::sort(passed);
+    a.passed = std::move(passed);
+    if (std::exchange(a.as_primary, needs_primary(s_, a.resource)) == needs_primary(s_, a.resource)) return false;
+    keeper_.settle(a);
+    a.terms.clear();
+    if (a.is == service_state::serving) a.is = service_state::unwanted;
+    return true;
   }
 
-  // Only a node can end an outage. The end of maintenance resets a failed instance, before its next monitor.
-  [[nodiscard]] bool is_word_of(const node_name& node) const {
-    const auto* report = std::get_if<command::report>(&c_.what);
-    return report != nullptr ? report->node == node : std::holds_alternative<command::suspected>(c_.what);
+  [[nodiscard]] std::set<node_name> serving_nodes(const availability& a) const {
+    std::set<node_name> out;
+    for_each_holder_of(s_, a.resource, [&](const holder_key& key, const holder& h) {
+      if (serves(s_, key, h, a) && failed_condition(s_, a, key.node) == nullptr) out.insert(key.node);
+    });
+    return out;
   }
 
-  // The outage of an expired address lease gets the loss or reboot of its node as its cause.
-  void explain_expiry(const node_name& node) {
-    const auto fault = onsets_.of_node(node);
-    auto* o = fault ? grouping_.claim_expiry(node) : nullptr;
-    if (o == nullptr) return;
-    o->why = fault->why;
-    for (const auto& each : std::vector(o->resources)) follow(each.resource, {}, false);
+  // Only its node can tell that an instance serves again. The end of maintenance resets a failed one, before its next
+  // monitor.
+  [[nodiscard]] bool may_begin(const availability& a, const node_name& node) const {
+    if (gaps_.has(a.resource)) return true;
+    if (not_inventoried(s_, a.resource, node)) return false;
+    if (node == author_ || std::holds_alternative<command::suspected>(c_.what)) return true;
+    if (const auto* lost = std::get_if<command::fence_proof>(&c_.what); a.is != service_state::down || lost != nullptr)
+      return true;
+    return s_.version_of(configuration_key{}) == s_.index() &&
+           book_.find(a.outage)->why.kind != outages::cause_kind::maintenance;
   }
 
-  // When quorum returns, the leader may stop or move a resource before it learns that it has long been down.
-  void begin_earlier(availability& a, const std::set<holder_key>& holders) {
-    const auto* before = book_.find(a.outage);
-    if (before == nullptr || (a.is != service_state::down && (before->relapses > 0 || !grouping_.is_recent(*before))))
+  void begin_term(availability& a, const node_name& node) {
+    end_doubt(a, node);
+    if (!has_open_term(a.terms)) a.node = node;
+    a.terms.push_back({node, keeper_.now(), term::open, term::open});
+  }
+
+  // An instance that may have gone on serving has ended by now, or is known to serve.
+  void end_doubt(availability& a, const node_name& node) const {
+    for (auto& each : a.terms)
+      if (each.node == node && each.until != term::open) each.latest_until = std::min(each.latest_until, keeper_.now());
+  }
+
+  void end_outage(availability& a) {
+    const bool serves = has_open_term(a.terms);
+    if (a.is == service_state::down && (serves || (wishes_changed_ && !is_wanted(s_, a.resource))))
+      keeper_.leave(a, serves ? service_state::serving : service_state::unwanted);
+    if (serves) a.is = service_state::serving;
+  }
+
+  void shorten_terms(availability& a, const std::set<node_name>& serving, const holder_set& holders) {
+    const auto* served = gaps_.has(a.resource) ? served_in(c_.what) : nullptr;
+    const auto* logged = served != nullptr ? s_.find(tracking_key{served->holder}) : nullptr;
+    // A stand-in reports its results before its service.
+    if (const auto* results = logged != nullptr ? &logged->value : results_) {
+      const auto& node = served != nullptr ? served->holder : author_;
+      for (const auto& each : evidence_.of_conditions(a, node, *results))
+        if (served == nullptr || gaps_.is_within_report(a.resource, each)) keeper_.cut(a, node, each);
+    }
+    gaps_.cut_gaps(a, serving);
+    std::set<node_name> nodes;
+    for (const auto& each : a.terms)
+      if (each.node == author_ || (each.latest_until == term::open && !serving.contains(each.node)) ||
+          std::ranges::contains(holders, each.node, &holder_key::node))
+        nodes.insert(each.node);
+    nodes.erase(node_name{});
+    for (const auto& node : nodes) {
+      const auto first = serving.contains(node)         ? evidence_.of_interruption(a.resource, node)
+                         : has_open_term(a.terms, node) ? evidence_.of_end(a, node)
+                                                        : evidence_.about(a.resource, node);
+      if (first) keeper_.cut(a, node, *first);
+      const auto* held = holder_on(s_, a.resource, node);
+      if (held == nullptr || node == author_) end_doubt(a, node);
+    }
+  }
+
+  // A failure is never planned, also of a resource that has not served since it became wanted.
+  void follow_setbacks(availability& a, const holder_set& holders) {
+    if (a.is == service_state::serving || (a.is == service_state::down && !book_.find(a.outage)->is_planned())) return;
+    for (const auto& key : holders) {
+      const auto setback = evidence_.of_setback(a, key);
+      if (!setback) continue;
+      if (a.is == service_state::down) {
+        if (!outages::is_planned(setback->why.kind)) keeper_.turn_unplanned(a, *setback);
+      } else if (is_wanted(s_, a.resource)) {
+        a.node = {};
+        a.terms.clear();
+        keeper_.enter(a, *setback);
+        book_.edit(a.outage).has_failures = true;
+      }
       return;
-    const auto listed = std::ranges::find(before->resources, a.resource, &outages::affected_resource::resource);
-    const bool is_down = a.is == service_state::down;
-    // Once the resource is back on its node, the evidence may concern the new instance.
-    if (!is_down && (listed == before->resources.end() || listed->from == a.node)) return;
-    const auto node = is_down ? a.node : listed->from;
-    const auto first = node.empty() ? std::nullopt : onsets_.evidence_about(a.resource, node);
-    const auto* stored = s_.find(outage_key{a.outage});
-    if (!first || stored == nullptr) return;
-    // The loss has dated it, with a measured silence. The fencing that follows knows no more.
-    if (first->why.kind == cause_kind::node_fenced && before->why.kind == cause_kind::node_lost &&
-        names_node(*before, node))
-      return;
-    const auto since = book_.now(*before) - first->age;
-    const auto gain = (is_down ? a.since : counted_from(stored->value, a, node, holders)) - since;
-    if (gain <= noticeable || (!is_down && first->doubt == outages::uncertainty::estimated_begin)) return;
-    auto& o = book_.edit(a.outage);
-    if (o.is_planned()) make_unplanned(o, a, first->why);
-    o.doubt = is_down ? std::max(o.doubt, first->doubt) : o.doubt;
-    if (is_down) add_onset_steps(s_, o, *first, book_.now(o));
-    if (is_down)
-      a.since = since;
-    else
-      a.unplanned.downtime += gain;
-    if (o.relapses > 0) o.changed = std::max(o.began, std::min(o.changed, since)); // only the current interruption
-    if (since >= o.began || o.relapses > 0) return;
-    if (o.downtime == outages::span{} && !o.is_over())
-      o.changed = since;
-    else
-      o.downtime += o.began - since;
-    o.began = since;
+    }
   }
 
-  // A resource that is back may have joined its outage late. Only the probe that frees its old instance corrects that,
-  // so that nothing is counted twice.
-  [[nodiscard]] stamp counted_from(const record& o, const availability& a, const node_name& node,
-                                   const std::set<holder_key>& touched) const {
-    if (!std::holds_alternative<command::report>(c_.what) || std::ranges::count(touched, node, &holder_key::node) == 0)
-      return o.began;
-    const auto first = std::ranges::find(o.steps, a.resource, &outages::step::resource);
-    return first != o.steps.end() ? first->from : a.since;
-  }
-
-  // The downtime of resources that are back already stays in their planned totals.
-  void make_unplanned(record& o, availability& own, const outages::cause& why) {
-    o.why = why;
-    const auto recount = [](availability& a) { --a.planned.count, ++a.unplanned.count; };
-    std::vector<availability_key> others;
-    for (const auto& [key, known] : s_.all<availability_key>())
-      if (known.value.outage == o.id && key.resource != own.resource) others.push_back(key);
-    for (const auto& key : others) t_.update(key, recount);
-    recount(own);
-  }
-
-  // A start that is rejected at once, as with "not installed", leaves only a failure record.
-  [[nodiscard]] bool has_failed_now(const holder_key& key) const {
-    if (const auto* held = s_.find(key)) return has_failed(held->value);
-    const auto* recorded = s_.find(failure_key{key.resource, key.node});
-    return recorded != nullptr && recorded->version == s_.index() &&
-           recorded->value.operation == failed_operation::start;
-  }
-
-  void begin_if_wanted(availability& a, const std::set<holder_key>& holders) {
-    const auto failure = std::ranges::find_if(holders, [&](const holder_key& key) { return has_failed_now(key); });
-    const bool has_served = std::exchange(a.is, service_state::unwanted) == service_state::serving;
-    if ((!has_served && failure == holders.end()) || !is_wanted(s_, a.resource)) return;
-    if (has_served) return enter_outage(a, onsets_.of(a));
-    const auto* recorded = s_.find(failure_key{a.resource, failure->node});
-    a.node = {};
-    enter_outage(a, {{cause_kind::first_start, failure->node, a.resource,
-                      recorded != nullptr ? short_error(recorded->value.note) : ""}});
-    book_.edit(a.outage).has_failures = true;
-  }
-
-  void follow_steps(availability& a, const std::set<holder_key>& holders, bool was_down) {
+  void follow_steps(const availability& a, const holder_set& holders, bool was_down) {
     for (const auto& key : holders) {
       follow_action(s_, c_, book_, a.outage, key);
-      if (!was_down) continue;
-      if (std::holds_alternative<command::address_report>(c_.what)) follow_lease(s_, book_, a.outage, key.node);
-      if (!std::holds_alternative<command::node_lost>(c_.what)) continue;
-      auto& o = book_.edit(a.outage); // the recovery now waits for this node too
-      const auto loss = onsets_.of_node(key.node);
-      if (!loss) continue;
-      if (o.is_planned()) make_unplanned(o, a, loss->why);
+      if (!was_down || book_.find(a.outage)->is_planned()) continue;
+      if (std::holds_alternative<command::address_report>(c_.what) && results_ == nullptr)
+        follow_lease(s_, book_, a.outage, key.node);
+      // The recovery now waits for this node too.
+      const auto loss =
+          std::holds_alternative<command::node_lost>(c_.what) ? evidence_.of_node(key.node) : std::nullopt;
+      if (!loss || s_.find(key) == nullptr) continue;
+      auto& o = book_.edit(a.outage);
       add_onset_steps(s_, o, *loss, book_.now(o));
     }
-  }
-
-  void enter_outage(availability& a, onset first) {
-    auto& o = grouping_.outage_for(a, first);
-    const auto now = book_.now(o);
-    // It cannot have failed before it served. That date says nothing after the clocks were set back.
-    // If they disagree, the dates may also omit a time without quorum.
-    if (const auto served = span(a.since, date_of(s_, s_.now())); !a.node.empty() && served >= outages::span{})
-      first.age = std::min(first.age, std::max(served, since_first_gap(s_, served)));
-    const auto since = now - first.age;
-    interrupt(o, since, !outages::is_planned(first.why.kind) && !outages::is_of_node(first.why.kind));
-    o.active_at = s_.now();
-    o.doubt = std::max(o.doubt, first.doubt);
-    if (outages::is_of_node(first.why.kind) && outages::is_of_node(o.why.kind) &&
-        first.why.kind != cause_kind::no_quorum && !names_node(o, first.why.node) &&
-        o.other_nodes.size() < outages::max_listed_nodes)
-      o.other_nodes.push_back(first.why.node);
-    add_onset_steps(s_, o, first, now);
-    if (a.outage != o.id) {
-      ++o.affected;
-      ++(o.is_planned() ? a.planned : a.unplanned).count;
-    }
-    const auto listed = std::ranges::find(o.resources, a.resource, &outages::affected_resource::resource);
-    if (listed != o.resources.end() && listed->is == service_state::unwanted && o.given_up > 0) --o.given_up;
-    if (listed != o.resources.end())
-      *listed = {a.resource, listed->from};
-    else if (o.resources.size() < outages::max_listed_resources)
-      o.resources.push_back({a.resource, a.node});
-    a.is = service_state::down;
-    a.since = since;
-    a.outage = o.id;
-  }
-
-  // One more resource is down. Interruptions do not overlap, so the downtime counts no moment twice.
-  static void interrupt(record& o, stamp since, bool is_failure) {
-    if (o.down++ > 0 || o.affected == 0) {
-      if (o.downtime == outages::span{}) o.began = o.changed = std::min(o.began, since);
-      return;
-    }
-    since = std::max(since, o.changed);
-    o.longest_uptime = std::max(o.longest_uptime, since - o.changed);
-    o.changed = since;
-    if (is_failure) ++o.relapses;
-  }
-
-  void leave_outage(availability& a, service_state next) {
-    auto& o = book_.edit(a.outage);
-    const auto now = std::max(book_.now(o) - gaps_.served_for(a.resource), o.changed);
-    (o.is_planned() ? a.planned : a.unplanned).downtime += std::max(now - a.since, outages::span{});
-    a.is = next;
-    a.since = date_of(s_, s_.now());
-    const auto listed = std::ranges::find(o.resources, a.resource, &outages::affected_resource::resource);
-    if (listed != o.resources.end()) {
-      listed->is = next;
-      if (next == service_state::serving) listed->to = a.node;
-    }
-    if (next == service_state::unwanted) o.given_up = std::min(o.given_up + 1, o.affected);
-    o.active_at = s_.now();
-    TROUPE_ASSERT(o.down > 0, "a resource that is down is counted in its outage");
-    if (--o.down > 0) return;
-    o.downtime += now - o.changed;
-    o.changed = now;
-    drop_open_steps(o);
-    update_places(s_, o, a.resource);
   }
 
   transaction& t_;
   const state& s_;
   const command::command& c_;
   outage_book book_;
-  onset_finder onsets_;
+  bookkeeper keeper_;
+  evidence evidence_;
   reported_gaps gaps_;
-  outage_grouping grouping_;
+  node_name author_;                                   // of a report about instances or conditions
+  const address::tracking_results* results_ = nullptr; // of that report
+  bool wishes_changed_ = false;
 };
 
 } // namespace outages_detail
 
 void follow_outages(transaction& t, const command::command& c) {
+  if (!t.now().has(feature::outage_ranges)) return level12::follow_outages(t, c);
+  if (t.now().find(steady_clock_key{}) == nullptr) level12::hand_over(t);
+  follow_clock(t, c);
   outages_detail::tracker(t, c).run();
+  end_absences(t, c);
 }
 
 } // namespace troupe::cluster::outage_rules

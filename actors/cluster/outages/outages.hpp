@@ -1,11 +1,12 @@
 // Keeps the records of outages in step with the rest of the state. docs/reference/outages.md has the rules. No other
 // rule reads these records, and they never cause a refusal.
 //
-// After each command, the resources whose rows it has touched (scope.hpp) are compared with their `availability`:
-//   1. One that has stopped serving (onset.hpp) joins an outage with the same cause, or begins one (grouping.hpp).
-//   2. The actions on resources that are down become steps (steps.hpp).
-//   3. One that serves again, or is no longer wanted, leaves its outage. The last one ends it.
-//   4. The changes become notices for the alerts (notices.hpp).
+// Each resource has the terms in which its instances served (terms.hpp). After each command, for the resources whose
+// rows it has touched (scope.hpp):
+//   1. An instance that serves (serving.hpp) begins a term, which ends the outage of its resource.
+//   2. Whatever the command tells about an instance that did not serve shortens its term (evidence.hpp, absences.hpp).
+//   3. Time that no term covers any longer goes to an outage with the same cause (bookkeeper.hpp, grouping.hpp).
+//   4. The actions on resources that are down become steps (steps.hpp), and the changes notices (notices.hpp).
 //
 // Rejected: deriving outages from the history. Each node keeps another part of it, and an entry does not say whether
 // another instance still serves.

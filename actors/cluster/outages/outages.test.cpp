@@ -1,129 +1,9 @@
 // The promises of docs/reference/outages.md, and those of alerts.md that the kernel decides.
-#include "actors/cluster/calendars.hpp"
-#include "actors/cluster/outages/accounts.hpp"
-#include "actors/cluster/reports/kept_news.hpp"
 #include "actors/cluster/state_codec.hpp"
-#include "actors/cluster/testing/address_steps.hpp"
-#include "actors/cluster/testing/script.hpp"
-#include "messages/outages/text.hpp"
-
-#include <doctest/doctest.h>
+#include "actors/cluster/testing/outage_site.hpp"
+#include "actors/cluster/testing/tracking.hpp"
 
 namespace troupe::outages_test {
-
-using namespace cluster;
-using namespace std::chrono_literals;
-using command::act_end;
-using command::directive_kind;
-using outages::cause_kind;
-using outages::uncertainty;
-using words = std::vector<std::string>;
-
-// db, then app in one group; solo stands alone; redis is promotable.
-config::cluster shop(bool with_alert = true) {
-  auto c = test::three_nodes();
-  c.tolerate = 3s;
-  c.late_margin = 1ms;
-  c.boot_grace = 1min;
-  c.resources[1].target = config::role::promoted;
-  for (const auto* name : {"app", "solo"}) c.resources.emplace_back(config::resource(c.resources[0])).name.text = name;
-  c.resources.push_back(test::address_resource());
-  auto& web = c.groups.emplace_back();
-  web.name.text = "web";
-  web.members = {resource_name{"db"}, resource_name{"app"}};
-  if (!with_alert) return c;
-  auto& alert = c.alerts.emplace_back();
-  alert.name.text = "pager";
-  alert.program = "/a";
-  alert.timeout = 1s;
-  alert.events = {config::alert_event::node};
-  return c;
-}
-
-config::cluster sorted(config::cluster c) {
-  std::ranges::sort(c.resources, {}, &config::resource::name);
-  return c;
-}
-
-struct site : test::script {
-  explicit site(config::cluster c = shop())
-    : script(sorted(std::move(c))) {
-    for (const auto* name : {"n1", "n2", "n3"}) boot(name, 1);
-    run("db", "n1");
-    run("app", "n1");
-    pass(1h);
-  }
-  void boot(const char* name, unsigned number, stamp last_contact = {}) {
-    REQUIRE(say(command::node_joined{node_name{name}, machine_id{test::mark(unsigned(name[1]))},
-                                     boot_id{test::mark(number)}, session(name), known_level, last_contact},
-                name) == refusal::none);
-    std::vector<command::report_item> items;
-    for (const auto& [resource, configured] : s.config().resources) {
-      const bool runs = held(resource.text.c_str(), name) != nullptr;
-      items.emplace_back(command::probed{resource, 0, runs ? command::finding::started : command::finding::not_held});
-    }
-    report(name, items);
-  }
-  // As the leader does: one tick for each deadline.
-  void pass(stamp::duration time) {
-    const auto end = clock + time;
-    for (int ticks = 0; next_deadline(s) && *next_deadline(s) <= end; ++ticks) {
-      REQUIRE(ticks < 1000);
-      clock = std::max(clock, *next_deadline(s));
-      say(command::tick{});
-    }
-    clock = end;
-  }
-  void crash(const char* resource, const char* name, stamp::duration ago = 0s) {
-    report(name, {command::monitored{resource_name{resource}, 0, false, 7, "gone", {}, {.served_until = clock - ago}}});
-  }
-  void halt(const char* resource, const char* name) {
-    stop(resource, name);
-    done(resource, name);
-  }
-  void silence(const char* name, stamp::duration time) {
-    say(command::node_lost{node_name{name}, session(name), "silent", time}, "n2");
-  }
-  // Cluster time counts the gap, unless the leader has restarted.
-  void lack_quorum(stamp::duration time, bool was_off = false) {
-    if (was_off)
-      say(command::calendars{date_of(s, clock) - clock + time});
-    else
-      clock += time;
-    REQUIRE(say(command::quorum_regained{time, was_off ? time : 0s, was_off}, "n2") == refusal::none);
-  }
-  void restart_daemon(const char* name, stamp::duration since_last_write) {
-    command::command c;
-    c.from = {.at = clock, .why = reason::daemon_away, .by = {node_name{name}}};
-    c.what = command::node_joined{node_name{name}, node(name).machine, node(name).boot_mark,
-                                  session(name),   known_level,        clock - since_last_write};
-    REQUIRE(apply(s, s.index().next(), c).answer.refused == refusal::none);
-  }
-  void fence(const char* name) {
-    REQUIRE(attempt(name) == refusal::none);
-    REQUIRE(prove(name) == refusal::none);
-  }
-  void request(directive_kind kind, const char* subject, config::role role = {}) {
-    REQUIRE(operator_says(command::directive{kind, subject, false, role}) == refusal::none);
-  }
-  [[nodiscard]] std::vector<outages::account> all() const { return all_outages(s, clock); }
-  [[nodiscard]] outages::account only() const {
-    REQUIRE(all().size() == 1);
-    return all().front();
-  }
-  [[nodiscard]] words notices() const {
-    constexpr std::array kinds{"began ", "overdue ", "ended "};
-    words out;
-    for (const auto& [key, kept] : s.all<news_key>())
-      for (const auto& n : effects_of(kept.value).notices)
-        out.push_back(kinds.at(static_cast<std::size_t>(n.kind)) + std::to_string(n.about.what.id));
-    return out;
-  }
-  [[nodiscard]] outages::availability of(const char* resource) const {
-    const auto found = availabilities(s, clock);
-    return *std::ranges::find(found, resource_name{resource}, &outages::availability::resource);
-  }
-};
 
 TEST_CASE("outages: a lost node is one outage, from the last contact until the last resource serves") {
   site c;
@@ -190,14 +70,14 @@ TEST_CASE("outages: after a power cut, a node that stays off has served nothing"
   c.lack_quorum(20min, true);
   for (const auto* name : {"n2", "n3"}) c.boot(name, 2, c.clock - 20min);
   c.run("solo", "n2");
-  CHECK(c.of("solo").unplanned == outages::totals{1, 20min});
   c.pass(10s);
   c.operator_says(command::directive{.kind = directive_kind::fence, .subject = "n1", .boot = c.node("n1").boot});
   c.fence("n1");
   CHECK(c.of("db").unplanned.downtime == 9s + 20min + 10s);
+  CHECK(c.of("solo").unplanned == outages::totals{1, 20min});
 }
 
-TEST_CASE("outages: a power cut counts for a clone that the last node to join did not run") {
+TEST_CASE("outages: a power cut counts for a clone whose last node boots late") {
   auto with_clone = shop();
   with_clone.resources[3].clone.emplace();
   site c(with_clone);
@@ -206,6 +86,8 @@ TEST_CASE("outages: a power cut counts for a clone that the last node to join di
   c.lack_quorum(20min, true);
   for (const auto* name : {"n2", "n1"}) c.boot(name, 2, c.clock - 20min);
   c.run("solo", "n1");
+  c.pass(1min);
+  c.boot("n3", 2, c.clock - 21min);
   CHECK(c.of("solo").unplanned == outages::totals{1, 20min});
 }
 
@@ -232,9 +114,12 @@ TEST_CASE("outages: a stop without quorum is recorded when quorum returns") {
   c.pass(5min);
   c.say(command::node_joined{node_name{"n1"}, c.node("n1").machine, c.node("n1").boot_mark, c.session("n1"),
                              known_level, lost});
-  c.report("n1", {command::probed{resource_name{"db"}, 0, command::finding::not_held, 7, {.served_until = lost + 6s}}});
+  c.report(
+      "n1",
+      {command::probed{
+          resource_name{"db"}, 0, command::finding::not_held, 7, {.served_until = lost + 6s, .down_by = lost + 6s}}});
   CHECK(c.only().what.why.kind == cause_kind::no_quorum);
-  CHECK(c.only().downtime() == 5min - 6s);
+  CHECK(outages::downtime_text(c.only()) == "down 4m 54s so far");
 }
 
 TEST_CASE("outages: one that is found after a time without quorum includes that time") {
@@ -273,9 +158,10 @@ TEST_CASE("outages: one that is found after a time without quorum includes that 
     resource = "app";
     c.stop("app", "n1");
     c.restart_daemon("n1", 10s);
+    c.probe("n1", "app");
   }
   CHECK(c.of(resource).unplanned == outages::totals{1, 10min + 2s + unnoticed});
-  CHECK(c.all().front().what.doubt == uncertainty::estimated_begin);
+  CHECK(c.all().back().what.doubt == uncertainty::estimated_begin);
 }
 
 TEST_CASE("outages: a clone that starts elsewhere before its node reports a stop without quorum has had one") {
@@ -343,17 +229,18 @@ TEST_CASE("outages: the loss of its node also corrects the begin of a relapse") 
   CHECK(c.of("app").unplanned.downtime == 1s + at_fencing);
 }
 
-TEST_CASE("outages: one that begins after a time without quorum does not include it") {
+TEST_CASE("outages: one that begins after its node has confirmed a time without quorum does not include that time") {
   site c;
   c.lack_quorum(5min);
+  c.confirm("n1");
   c.pass(4s);
-  SUBCASE("the node has reported since") {
+  SUBCASE("its lease lapses") {
     c.run("vip", "n1");
     c.pass(4s);
     for (const auto* voter : {"n2", "n3"}) test::lapse(c, "n1", voter);
     CHECK(c.only().downtime() == 3s);
   }
-  SUBCASE("the leader has heard it since") {
+  SUBCASE("it is lost") {
     c.pass(4s);
     c.silence("n1", 4s);
     CHECK(c.only().downtime() == 4s);
@@ -369,7 +256,7 @@ TEST_CASE("outages: a report that waited for quorum does not hide that a lease e
   c.lack_quorum(9s);
   c.done("solo", "n1");
   for (const auto* voter : {"n2", "n3"}) test::lapse(c, "n1", voter);
-  CHECK(c.of("vip").unplanned == outages::totals{1, 9s});
+  CHECK(c.of("vip").unplanned == outages::totals{1, 3s + 9s});
 }
 
 TEST_CASE("outages: a daemon that ends just after a time without quorum has not reported its stops") {
@@ -381,9 +268,10 @@ TEST_CASE("outages: a daemon that ends just after a time without quorum has not 
   CHECK(c.of("db").unplanned == outages::totals{1, 62s});
 }
 
-TEST_CASE("outages: a node that was online tells a restarted leader when quorum was lost") {
+TEST_CASE("outages: a node that was online tells a leader that was away when quorum was lost") {
   site c;
-  c.lack_quorum(0s, true);
+  REQUIRE(c.say(command::quorum_regained{.missing = 50min, .is_estimated = true, .was_away = true}, "n2") ==
+          refusal::none);
   c.boot("n3", 1, c.clock - 5min);
   c.pass(3s);
   c.silence("n1", 3s);
@@ -440,12 +328,132 @@ TEST_CASE("outages: one that began without quorum includes the time that neither
   CHECK(c.of("solo").unplanned == outages::totals{1, 20s});
 }
 
-TEST_CASE("outages: the times without quorum are bounded") {
+TEST_CASE("outages: times without quorum leave one record for each node, until it confirms them") {
   site c;
-  for (std::size_t i = 0; i < outages::max_quorum_gaps + 2; ++i) c.lack_quorum(1s);
-  CHECK(c.s.all<quorum_gap_key>().size() == outages::max_quorum_gaps);
+  for (int i = 0; i < 20; ++i) c.lack_quorum(10s);
+  CHECK(c.s.all<absence_key>().size() == 1);
   CHECK(decode_snapshot(encode_snapshot(c.s))->content() == c.s.content());
+  c.confirm("n1");
+  CHECK(c.s.all<absence_key>().empty());
   CHECK(c.operator_says(command::quorum_regained{1s}) == refusal::not_its_own);
+}
+
+TEST_CASE("outages: an earlier election does not move the begin of a power cut") {
+  site c;
+  c.lack_quorum(10s);
+  c.confirm("n1");
+  c.pass(149s);
+  c.lack_quorum(95s, true);
+  for (const auto* name : {"n2", "n3"}) c.boot(name, 2, c.clock - 95s);
+  c.operator_says(command::directive{.kind = directive_kind::fence, .subject = "n1", .boot = c.node("n1").boot});
+  c.fence("n1");
+  for (const auto* resource : {"db", "app"}) c.run(resource, "n2");
+  CHECK(c.only().downtime() == 95s + 9s);
+}
+
+TEST_CASE("outages: a failure lies between the last good monitor and the failed one") {
+  site c;
+  c.report(
+      "n1",
+      {command::monitored{
+          resource_name{"app"}, 0, false, 7, "gone", {}, {.served_until = c.clock - 10s, .down_by = c.clock - 1s}}});
+  c.pass(31s);
+  c.halt("app", "n1");
+  c.run("app", "n1");
+  CHECK(outages::downtime_text(c.only()) == "down 32s to 41s");
+  CHECK(c.only().what.begin_range == 9s);
+  CHECK(c.of("app").unplanned.downtime == 41s);
+}
+
+TEST_CASE("outages: a planned restart is unplanned from its first failure on") {
+  site c;
+  c.stop_for({.kind = cause_kind::restart, .resource = resource_name{"app"}, .request = log_index{7}}, "app", "n1");
+  c.done("app", "n1");
+  c.start("app", "n1");
+  c.pass(2s);
+  c.done("app", "n1", act_end::failed, 1);
+  c.pass(1s);
+  CHECK(c.notices() == words{"began 2"});
+  c.pass(41s);
+  c.halt("app", "n1");
+  c.run("app", "n2");
+  CHECK(c.of("app").planned == outages::totals{1, 2s});
+  CHECK(c.of("app").unplanned == outages::totals{1, 42s});
+  CHECK(outages::story_text(c.all().front().what).ends_with("a failure followed, see outage 2"));
+}
+
+TEST_CASE("outages: a brief one is one warning, and its relapse is critical") {
+  site c;
+  const auto round = [&] {
+    c.crash("app", "n1");
+    c.pass(19ms);
+    c.halt("app", "n1");
+    c.run("app", "n1");
+    c.pass(1min);
+  };
+  round();
+  CHECK(c.notices() == words{"passed 1"});
+  round();
+  c.pass(2min);
+  CHECK(c.notices() == words{"passed 1", "began 1", "ended 1"});
+}
+
+struct tracked_site : site {
+  explicit tracked_site(std::int32_t weight)
+    : site([&] {
+      auto c = shop();
+      c.resources.back().tracks = {test::http_track("http://a/", weight)};
+      return c;
+    }()) {
+    run("vip", "n1");
+    pass(1min);
+  }
+  void track(address::verdict is, std::vector<address::failed_spell> spells = {}) {
+    const auto id = conditions_of(s.config().value.resources.back()).back().id;
+    const address::tracking_results results{
+        {{id, is, is == address::verdict::failed ? "refused" : "", std::move(spells)}}};
+    REQUIRE(say(command::address_report{node_name{"n1"}, session("n1"), results}) == refusal::none);
+  }
+};
+
+TEST_CASE("outages: a failed track is downtime from its last good test, although the address stays") {
+  tracked_site c(0);
+  c.track(address::verdict::holds);
+  c.pass(1min);
+  const address::failed_spell spell{c.clock - 2s, c.clock - 1s};
+  c.track(address::verdict::failed, {spell});
+  CHECK(c.notices() == words{"began 1"});
+  c.pass(43s);
+  c.track(address::verdict::rising);
+  c.pass(1min);
+  CHECK(outages::downtime_text(c.only()) == "down 44s to 45s");
+  CHECK(outages::story_text(c.only().what).starts_with("the link or a track of vip failed on n1: refused"));
+}
+
+TEST_CASE("outages: an address that nobody holds is certainly down without quorum") {
+  tracked_site c(0);
+  c.track(address::verdict::holds);
+  c.halt("vip", "n1");
+  c.lack_quorum(1min);
+  CHECK(c.only().least_downtime() == 1min);
+}
+
+TEST_CASE("outages: a track that has never passed is no downtime") {
+  tracked_site c(0);
+  c.track(address::verdict::failed, {{{}, c.clock}});
+  CHECK(c.all().empty());
+}
+
+TEST_CASE("outages: a weighted track is downtime only if the address moves") {
+  tracked_site c(-10);
+  c.track(address::verdict::holds);
+  c.pass(1min);
+  c.track(address::verdict::failed, {{c.clock - 2s, c.clock - 1s}});
+  CHECK(c.all().empty());
+  c.stop_for({cause_kind::address_unfit, node_name{"n1"}, resource_name{"vip"}}, "vip", "n1");
+  c.done("vip", "n1");
+  c.run("vip", "n2");
+  CHECK(c.of("vip").unplanned == outages::totals{1, 2s});
 }
 
 TEST_CASE("outages: a stop of what was down already is not planned") {
@@ -454,18 +462,21 @@ TEST_CASE("outages: a stop of what was down already is not planned") {
   CHECK(c.only().what.is_planned());
   c.pass(1s);
   c.silence("n1", 4s);
-  CHECK(c.only().what.why.kind == cause_kind::node_lost);
-  CHECK(c.of("app").unplanned == outages::totals{1, 4s});
-  CHECK(c.of("app").planned == outages::totals{});
-  CHECK(c.notices() == words{"began 1"});
+  CHECK(c.all().back().what.why.kind == cause_kind::node_lost);
+  CHECK(c.of("app").unplanned == outages::totals{1, 3s});
+  CHECK(c.of("app").planned == outages::totals{1, 1s}); // counters never decrease
+  CHECK(c.notices() == words{"began 2"});
 }
 
 TEST_CASE("outages: an address that was without its lease for a while has had one") {
   site c;
   c.run("vip", "n1");
   c.pass(1min);
-  c.report("n1",
-           {command::probed{resource_name{"vip"}, 0, command::finding::started, 0, {.served_until = c.clock - 7s}}});
+  c.report("n1", {command::probed{resource_name{"vip"},
+                                  0,
+                                  command::finding::started,
+                                  0,
+                                  {.served_until = c.clock - 7s, .down_by = c.clock - 7s}}});
   c.pass(1s);
   CHECK(c.only().what.is_over());
   CHECK(c.only().downtime() == 7s);
@@ -485,7 +496,7 @@ TEST_CASE("outages: the end of maintenance ends none") {
 
 TEST_CASE("outages: no all-clear is sent while the resource is down in the next one") {
   site c;
-  c.crash("app", "n1");
+  c.crash("app", "n1", 2s);
   c.halt("app", "n1");
   c.run("app", "n1");
   c.pass(5s);
@@ -506,16 +517,23 @@ TEST_CASE("outages: a move whose target is lost is not planned") {
   c.start("app", "n3");
   c.pass(5s);
   c.silence("n3", 4s);
-  CHECK(c.only().what.why.kind == cause_kind::node_lost);
-  CHECK(c.only().what.down == 2);
-  CHECK(c.notices() == words{"began 1"});
+  REQUIRE(c.all().size() == 2);
+  CHECK(c.all().front().what.continued_in == 2);
+  CHECK(c.all().back().what.why.kind == cause_kind::node_lost);
+  CHECK(c.all().back().what.down == 2);
+  CHECK(c.notices() == words{"began 2"});
 }
 
-TEST_CASE("outages: a clock that is set back shortens none") {
+TEST_CASE("outages: a clock that is set changes the length of none") {
   site c;
   c.crash("app", "n1");
   c.pass(5s);
-  c.say(command::calendars{-2h});
+  SUBCASE("back") {
+    c.say(command::calendars{-2h});
+  }
+  SUBCASE("forward") {
+    c.say(command::calendars{2h});
+  }
   c.pass(5s);
   c.halt("app", "n1");
   c.run("app", "n1");
@@ -603,8 +621,10 @@ TEST_CASE("outages: a start counts after its health check, and a primary after i
 TEST_CASE("outages: a planned move alerts only when it is overdue") {
   site c;
   c.request(directive_kind::standby, "n1");
-  c.halt("app", "n1");
-  c.halt("db", "n1");
+  for (const auto* resource : {"app", "db"}) {
+    c.stop_for({.kind = cause_kind::standby, .node = node_name{"n1"}, .request = log_index{7}}, resource, "n1");
+    c.done(resource, "n1");
+  }
   CHECK(c.only().what.why.kind == cause_kind::standby);
   SUBCASE("a slow start is progress") {
     c.start("db", "n2");
@@ -642,8 +662,8 @@ TEST_CASE("outages: a requested stop is none, also for what depends on it") {
     c.done("app", "n1", act_end::not_run, 5);
   }
   c.pass(31s);
-  CHECK(c.only().what.why.kind == cause_kind::first_start);
-  CHECK(c.notices() == words{"overdue 1"});
+  CHECK(c.only().what.why.kind == cause_kind::resource_failed);
+  CHECK(c.notices() == words{"began 1"});
 }
 
 TEST_CASE("outages: on-fail = stop gives no all-clear") {

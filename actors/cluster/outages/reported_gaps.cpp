@@ -1,113 +1,110 @@
 #include "actors/cluster/outages/reported_gaps.hpp"
 
-#include "actors/cluster/addresses/address_tracking.hpp"
 #include "actors/cluster/addresses/plain_pair.hpp"
-#include "actors/cluster/outages/quorum_gap.hpp"
-
-#include <algorithm>
+#include "actors/cluster/outages/absences.hpp"
+#include "actors/cluster/outages/terms.hpp"
 
 namespace troupe::cluster::outage_rules {
 
-namespace gaps_detail {
+using address::gap_cause;
 
-outages::span bounded(outages::span age) {
+static outages::span bounded(outages::span age) {
   return std::clamp<outages::span>(age, {}, longest_age);
 }
 
-// Several interruptions count as one, which ends with the last.
-outages::span age_of(const address::interruption& gap) {
-  return bounded(gap.ended_ago) + bounded(gap.downtime);
-}
-
-} // namespace gaps_detail
-
-reported_gaps::reported_gaps(const state& s, const command::command& c)
+reported_gaps::reported_gaps(const state& s, const command::command& c, bookkeeper& keeper)
   : s_(s)
   , told_(served_in(c.what))
-  , is_observation_(told_ != nullptr && told_->holder != std::get<command::address_report>(c.what).node) {}
+  , keeper_(keeper) {}
 
-outages::span reported_gaps::margin() const {
-  return std::chrono::ceil<outages::span>(s_.config().value.tolerate);
-}
-
-bool reported_gaps::has_all_of(const outages::record& o) const {
-  return std::ranges::all_of(o.resources, [this](const auto& each) { return has(each.resource); });
-}
-
-bool reported_gaps::reopen_guessed(outages::availability& a, outage_book& book) {
-  const auto* gap = find(a.resource);
-  const auto* stored = s_.find(outage_key{a.outage});
-  if (gap == nullptr || gap->downtime <= outages::span{} || stored == nullptr) return false;
-  const auto& before = stored->value;
-  const auto ended = book.now(before) - gaps_detail::bounded(gap->ended_ago);
-  if (ended < before.began || ended > a.since + margin() / 2) return false;
-  // A node that was cut off reports the end of its start only when it returns.
-  const bool is_guess = (outages::is_of_node(before.why.kind) && before.doubt != outages::uncertainty::none) ||
-                        ended + margin() / 4 < a.since;
-  if (!is_guess || before.relapses > 0 || !has_all_of(before)) return true;
-  auto& o = book.edit(a.outage);
-  auto& total = (o.is_planned() ? a.planned : a.unplanned).downtime;
-  total -= std::clamp(before.is_over() ? before.downtime : a.since - before.began, outages::span{}, total);
-  ++o.down;
-  o.downtime = {};
-  o.changed = a.since = o.began;
-  a.is = outages::service_state::down;
-  return true;
-}
-
-const address::interruption* reported_gaps::find(const resource_name& resource) const {
+const address::served_address* reported_gaps::find(const resource_name& resource) const {
   if (told_ == nullptr) return nullptr;
   const auto found = std::ranges::lower_bound(told_->addresses, resource, {}, &address::served_address::resource);
-  return found != told_->addresses.end() && found->resource == resource ? &found->gap : nullptr;
+  return found != told_->addresses.end() && found->resource == resource ? &*found : nullptr;
 }
 
-std::optional<onset> reported_gaps::missed_onset(const outages::availability& before) const {
-  using outages::cause_kind;
-  const auto* gap = find(before.resource);
-  if (gap == nullptr || gap->downtime <= outages::span{}) return std::nullopt;
-  outages::cause why{before.node == told_->holder ? cause_kind::no_quorum : cause_kind::lease_expired, before.node};
-  for (const auto& each : told_->addresses)
-    if (is_unfit(s_, each.resource, before.node)) why = {cause_kind::address_unfit, before.node, each.resource};
-  if (!gap->is_estimated) return onset{why, gaps_detail::age_of(*gap)};
-  // The gate of a daemon that restarts quickly stays open.
-  const auto known = gaps_detail::bounded(gap->since);
-  const auto unseen = begin_of_gap(s_, known).value_or(past_moment{known}).age - known;
-  if (before.node == told_->holder && unseen + gap->downtime < margin()) return std::nullopt;
-  // The previous daemon may have been about to notice the loss of its peer.
-  const auto unnoticed = before.node != told_->holder ? margin() : outages::span{};
-  return onset{why, gaps_detail::age_of(*gap) + unseen + unnoticed, outages::uncertainty::estimated_begin};
+bool reported_gaps::is_within_report(const resource_name& resource, const onset& first) const {
+  const auto& gaps = find(resource)->gaps;
+  return !gaps.empty() && first.back_for.value_or(outages::span{}) <= gaps.front().since;
 }
 
-void reported_gaps::correct_begin(outages::availability& a, outage_book& book) {
-  const auto* gap = find(a.resource);
-  if (gap == nullptr || is_observation_) return;
-  auto& o = book.edit(a.outage);
-  // The reporter may not know that the other node has served the address since.
-  const bool overlaps = s_.find(outage_key{o.id}) != nullptr && book.now(o) - served_for(a.resource) >= a.since;
-  const auto earliest = overlaps && a.node != told_->holder ? a.since - margin() : stamp{};
-  auto began = std::max(book.now(o) - gaps_detail::bounded(gap->since), earliest);
-  auto since = std::max(book.now(o) - gaps_detail::age_of(*gap), earliest);
-  // It was down before the reporter's daemon began. The onset of a new outage has counted that.
-  if (gap->is_estimated && s_.find(outage_key{o.id}) == nullptr) return;
-  // The loss or the reboot of a node says only that the address may have been down from then on. Other causes are
-  // exact.
-  if ((gap->is_estimated || !outages::is_of_node(o.why.kind)) && a.since < began) {
-    since -= began - a.since;
-    began = a.since;
+node_name reported_gaps::last_holder(const address::service_gap& gap) const {
+  return gap.why == gap_cause::peer ? peer_in_pair(s_, told_->holder).value_or(node_name{}) : told_->holder;
+}
+
+onset reported_gaps::onset_of(const resource_name& resource, const address::service_gap& gap) const {
+  using enum outages::cause_kind;
+  const auto node = last_holder(gap);
+  const auto age = bounded(gap.since);
+  onset out{
+      .why = {no_quorum, node}, .age = age, .certain_for = age, .back_for = std::min(bounded(gap.ended_ago), age)};
+  switch (gap.why) {
+  case gap_cause::peer: out.why.kind = lease_expired; break;
+  case gap_cause::no_quorum: break;
+  case gap_cause::shutdown: out.why.kind = node_shutdown; break;
+  case gap_cause::unfit: out.why = {address_unfit, node, resource}; break;
+  case gap_cause::restart:
+    out.why.kind = node_rebooted;
+    out.certain_for = std::max<outages::span>(age - address::save_gaps_every, *out.back_for);
+    break;
+  case gap_cause::unknown:
+    out = with_absence(s_, out, resource, node, true);
+    out.certain_for = age;
+    break;
   }
-  a.since = since;
-  if (o.downtime != outages::span{}) return;
-  if (has_all_of(o) && corrected_.insert(o.id).second) {
-    o.began = o.changed = since;
-    if (o.doubt == outages::uncertainty::estimated_begin && !gap->is_estimated) o.doubt = {};
-  }
-  o.changed = std::min(o.changed, since);
-  o.began = std::min({o.began, since, began});
+  return out;
 }
 
-outages::span reported_gaps::served_for(const resource_name& resource) const {
-  const auto* gap = find(resource);
-  return gap != nullptr ? gaps_detail::bounded(gap->ended_ago) : outages::span{};
+outages::periods reported_gaps::add_terms(outages::availability& a, const address::served_address& told) {
+  const auto now = keeper_.now();
+  const auto& first = told.gaps.front();
+  // The log has only a range for the end of the service before the first gap.
+  const auto began = now - bounded(first.since);
+  const auto node = last_holder(first);
+  const auto before = std::ranges::find_if(a.terms, [&](const outages::term& each) {
+    return each.node == node && each.until < began && began <= each.latest_until;
+  });
+  outages::periods out;
+  if (before != a.terms.end() && first.why != gap_cause::unknown)
+    out = keeper_.add_service(a, node, {before->until, began});
+  const auto until = told.is_served ? now : now - bounded(told.gaps.back().ended_ago);
+  return united(std::move(out), keeper_.add_service(a, told_->holder, {now - bounded(first.ended_ago), until}));
+}
+
+void reported_gaps::add_service(transaction& t) {
+  if (told_ == nullptr) return;
+  std::map<resource_name, outages::periods> taken_back;
+  for (const auto& told : told_->addresses) {
+    const auto* known = s_.find(availability_key{told.resource});
+    if (told.gaps.empty() || known == nullptr || known->value.is == outages::service_state::unwanted) continue;
+    t.update(availability_key{told.resource},
+             [&](outages::availability& a) { taken_back[a.resource] = add_terms(a, told); });
+  }
+  for (const auto& [resource, periods] : taken_back) keeper_.uncount_shared(resource, periods);
+}
+
+void reported_gaps::cut_gaps(outages::availability& a, const std::set<node_name>& serving) {
+  const auto* told = find(a.resource);
+  if (told == nullptr) return;
+  for (const auto& gap : told->gaps) {
+    auto first = onset_of(a.resource, gap);
+    const auto& node = first.why.node;
+    // The gate of a daemon that restarts quickly stays open.
+    if (gap.why == gap_cause::unknown && first.age - *first.back_for < tolerate_of(s_)) continue;
+    // The reporter may not know that the log has started the address since.
+    const auto began = keeper_.now() - bounded(gap.since);
+    for (const auto& each : a.terms)
+      if (each.node == node && node != told_->holder && each.from > began)
+        first.back_for = std::max(*first.back_for, keeper_.now() - each.from);
+    if (gap.why == gap_cause::peer && !serving.contains(node) && first.back_for == bounded(gap.ended_ago))
+      first.back_for.reset();
+    keeper_.cut(a, node, first);
+    if (node != told_->holder && told->is_served) {
+      first.back_for = std::min(bounded(gap.ended_ago), first.age);
+      keeper_.cut(a, told_->holder, first); // the log may not have noticed that the peer took over
+    }
+    keeper_.cut(a, {}, first); // see follow_quorum_gap()
+  }
 }
 
 } // namespace troupe::cluster::outage_rules

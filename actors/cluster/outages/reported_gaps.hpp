@@ -1,35 +1,31 @@
-// The interruptions that a node reports with addresses_served. They began, and usually ended, outside the log. The
-// node's account is better than any that the kernel can derive.
+// What a node reports with addresses_served: the gaps in the service of an address, which began, and usually ended,
+// outside the log. The node has served between them. Its account is better than any range that the kernel can derive.
 #pragma once
 
-#include "actors/cluster/outages/onset.hpp"
-#include "actors/cluster/outages/outage_book.hpp"
+#include "actors/cluster/outages/bookkeeper.hpp"
 
 namespace troupe::cluster::outage_rules {
 
 class reported_gaps {
 public:
-  reported_gaps(const state& s, const command::command& c);
+  reported_gaps(const state& s, const command::command& c, bookkeeper& keeper);
 
   [[nodiscard]] bool has(const resource_name& resource) const { return find(resource) != nullptr; }
-  // The next two are for an address that counted as serving until this command. Returns whether its latest outage
-  // covers the gap. If the kernel had to guess the times of that outage, it is in progress again.
-  bool reopen_guessed(outages::availability& a, outage_book& book);
-  [[nodiscard]] std::optional<onset> missed_onset(const outages::availability& before) const;
-  // Corrects the begin of the outage of an address that is down.
-  void correct_begin(outages::availability& a, outage_book& book);
-  // How long before this command the address has served again.
-  [[nodiscard]] outages::span served_for(const resource_name& resource) const;
+  [[nodiscard]] bool is_within_report(const resource_name& resource, const onset& first) const;
+  // In this order. The first counts the gaps after the first one as served too, so that each gets its own cause.
+  void add_service(transaction& t);
+  void cut_gaps(outages::availability& a, const std::set<node_name>& serving);
 
 private:
-  [[nodiscard]] outages::span margin() const;
-  [[nodiscard]] bool has_all_of(const outages::record& o) const;
-  [[nodiscard]] const address::interruption* find(const resource_name& resource) const;
+  [[nodiscard]] const address::served_address* find(const resource_name& resource) const;
+  [[nodiscard]] node_name last_holder(const address::service_gap& gap) const;
+  [[nodiscard]] onset onset_of(const resource_name& resource, const address::service_gap& gap) const;
+  // Returns the downtime that this takes back.
+  outages::periods add_terms(outages::availability& a, const address::served_address& told);
 
   const state& s_;
   const address::addresses_served* told_;
-  bool is_observation_ = false;       // of the peer: it says nothing about downtime
-  std::set<std::uint64_t> corrected_; // outages
+  bookkeeper& keeper_;
 };
 
 } // namespace troupe::cluster::outage_rules

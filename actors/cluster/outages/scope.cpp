@@ -29,27 +29,15 @@ scope scope_of(const transaction& t, const command::command& c) {
   for (const auto& [resource, holders] : out.resources)
     std::ranges::move(companions_of(s, resource), std::back_inserter(companions));
   for (const auto& each : companions) out.resources.try_emplace(each);
-  // A join may show that quorum was missing, so that the instances of clones on other nodes no longer count.
-  const auto* join = std::get_if<command::node_joined>(&c.what);
-  const bool was_absent = join != nullptr && s.find(absence_key{join->node}) != nullptr;
   if (!nodes.empty())
-    for (const auto& [key, held] : s.all<holder_key>()) {
+    for (const auto& [key, held] : s.all<holder_key>())
       if (nodes.contains(key.node)) out.resources[key.resource].insert(key);
-      if (was_absent && s.model().named(key.resource.text).clone != nullptr) out.resources.try_emplace(key.resource);
-    }
   if (report != nullptr) // a probe or monitor that confirms an instance changes no holder
     for (const auto& item : report->items) {
       const auto* p = std::get_if<command::probed>(&item);
       if (p != nullptr && (p->found != command::finding::not_held || p->call.served_until != stamp{}))
         out.resources.try_emplace(p->resource);
       if (const auto* m = std::get_if<command::monitored>(&item)) out.resources.try_emplace(m->resource);
-    }
-  if (report != nullptr && !s.all<absence_key>().empty()) // after a gap, any report shows that the node's clones count
-    for (const auto& [key, stored] : s.all<outage_key>()) {
-      if (stored.value.is_over() || !outages::is_of_node(stored.value.why.kind)) continue;
-      for (const auto& each : stored.value.resources)
-        if (each.is == outages::service_state::down && s.model().named(each.resource.text).clone != nullptr)
-          out.resources.try_emplace(each.resource);
     }
   if (!out.wishes_changed) return out;
   for (const auto& [name, configured] : s.config().resources) out.resources.try_emplace(name);

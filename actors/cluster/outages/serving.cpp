@@ -3,7 +3,6 @@
 #include "actors/cluster/addresses/plain_pair.hpp"
 #include "actors/cluster/attributes/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/outages/quorum_gap.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/requests/directive_claims.hpp"
 #include "messages/config/model.hpp"
@@ -60,7 +59,7 @@ bool lacks_primary_on_purpose(const state& s, const config::subject& r) {
   return false;
 }
 
-bool serves(const state& s, const holder_key& key, const holder& h, bool as_primary) {
+bool works(const state& s, const holder_key& key, const holder& h, bool as_primary) {
   const auto* m = member_of(s, key.node);
   if (m == nullptr || (!is_trusted(*m) && !is_observed(s, key)) || m->boot != key.boot) return false;
   if (arrives(h)) return !is_held_elsewhere(s, key); // until then it serves at the source of its migration
@@ -105,16 +104,6 @@ bool lacks_companion(const state& s, const holder_key& key, const outages::avail
       .has_value();
 }
 
-// The node was off, or has stopped the instance for lack of quorum. Other resources wait for that node's next word, but
-// a clone restarts elsewhere first, and its outage would be missed.
-bool is_outdated(const state& s, const holder_key& key, bool as_primary) {
-  const auto& r = s.model().named(key.resource.text);
-  if (r.clone == nullptr || (as_primary && r.as_resource->promotable->max == 1)) return false;
-  const auto gap = unheard_since_gap(s, key.node);
-  return gap && (stops_without_quorum(s, key.resource) || is_recent(s, *gap)) &&
-         !left_alone(s, key.resource, key.node, group_of(s, key.resource));
-}
-
 } // namespace serving_detail
 
 std::optional<resource_name> failed_companion(const state& s, const resource_name& resource, const node_name& node) {
@@ -139,15 +128,27 @@ bool needs_primary(const state& s, const resource_name& resource) {
   return r.promotable() && serving_detail::allowed_role(s, r) == config::role::promoted;
 }
 
-std::optional<node_name> serving_node(const state& s, const outages::availability& before) {
-  std::optional<node_name> found;
-  for_each_holder_of(s, before.resource, [&](const holder_key& key, const holder& h) {
-    if ((found && key.node != before.node) || !serving_detail::serves(s, key, h, before.as_primary)) return;
-    if (serving_detail::lacks_companion(s, key, before) || serving_detail::is_outdated(s, key, before.as_primary))
-      return;
-    if (before.is == outages::service_state::serving || !not_inventoried(s, key.resource, key.node)) found = key.node;
-  });
-  return found;
+bool serves(const state& s, const holder_key& key, const holder& h, const outages::availability& before) {
+  return serving_detail::works(s, key, h, before.as_primary) && !serving_detail::lacks_companion(s, key, before);
+}
+
+std::vector<address_condition> vital_conditions(const state& s, const resource_name& resource) {
+  const auto* configured = configured_definition(s, resource);
+  auto out = configured != nullptr && config::is_address(*configured) ? conditions_of(*configured)
+                                                                      : std::vector<address_condition>{};
+  std::erase_if(out, [](const address_condition& c) { return c.track.weight != 0; });
+  return out;
+}
+
+const address::condition_result* failed_condition(const state& s, const outages::availability& a,
+                                                  const node_name& node) {
+  if (a.passed.empty()) return nullptr;
+  for (const auto& c : vital_conditions(s, a.resource)) {
+    const auto* found = c.applies_to(node) ? result_of(s, node, c.id) : nullptr;
+    if (found != nullptr && found->is == address::verdict::failed && std::ranges::binary_search(a.passed, c.id))
+      return found;
+  }
+  return nullptr;
 }
 
 bool is_wanted(const state& s, const resource_name& resource) {

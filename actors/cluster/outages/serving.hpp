@@ -1,16 +1,21 @@
 // Whether a resource serves, and whether it is meant to. Pure readings of the state.
 #pragma once
 
-#include "actors/cluster/state.hpp"
+#include "actors/cluster/addresses/address_tracking.hpp"
 
 namespace troupe::cluster::outage_rules {
 
 // Only a promoted instance counts.
 [[nodiscard]] bool needs_primary(const state& s, const resource_name& resource);
 
-// A node on which the resource serves: that of `before` if it still does. After an outage, an instance counts only when
-// its node has probed it in the current session.
-[[nodiscard]] std::optional<node_name> serving_node(const state& s, const outages::availability& before);
+// As far as its agent and its node tell. An address also needs its conditions.
+[[nodiscard]] bool serves(const state& s, const holder_key& key, const holder& h, const outages::availability& before);
+
+// The link and the tracks without a weight. Empty for a resource that is not an address.
+[[nodiscard]] std::vector<address_condition> vital_conditions(const state& s, const resource_name& resource);
+// One of these that has passed before, and whose last test on this node has failed after it reached `fall`.
+[[nodiscard]] const address::condition_result* failed_condition(const state& s, const outages::availability& a,
+                                                                const node_name& node);
 
 // A clone whose instance on this node has failed, and that the resource must run with.
 [[nodiscard]] std::optional<resource_name> failed_companion(const state& s, const resource_name& resource,

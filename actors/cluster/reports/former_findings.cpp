@@ -1,6 +1,7 @@
 #include "actors/cluster/reports/former_findings.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/reports/folded_findings.hpp"
 #include "actors/cluster/reports/kept_news.hpp"
 
 #include <algorithm>
@@ -35,7 +36,9 @@ void announce_first_due(transaction& t, const command::command& c) {
   const auto& s = t.now();
   for (const auto& [key, stored] : s.all<former_findings_key>()) {
     if (stored.value.due == stamp{} || s.now() < stored.value.due) continue;
-    keep_cleared_findings(t, c, {key.node, {}, key.source, {}, stored.value.items});
+    command::findings_changed ended{key.node, {}, key.source, {}, stored.value.items};
+    fold_findings(t, ended);
+    if (!ended.cleared.empty()) keep_findings_news(t, c, std::move(ended));
     return t.erase(former_findings_key(key));
   }
 }

@@ -8,6 +8,7 @@
 #include "actors/cluster/failures/stop_retries.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
+#include "actors/cluster/reports/folded_findings.hpp"
 #include "actors/cluster/reports/node_findings.hpp"
 #include "actors/cluster/rules/results.hpp"
 #include "agents/ocf/exit_codes.hpp"
@@ -182,10 +183,10 @@ void keep_notices(transaction& t, const command::command& c, std::vector<outages
   news_detail::put(t, std::move(kept));
 }
 
-void keep_cleared_findings(transaction& t, const command::command& c, command::findings_changed cleared) {
-  const auto kind = alert_kind_of(cleared.source);
+void keep_findings_news(transaction& t, const command::command& c, command::findings_changed news) {
+  const auto kind = alert_kind_of(news.source);
   if (alerts_want(t.now(), kind))
-    news_detail::put(t, {kind, command::encode(news_detail::dated(t.now(), c, std::move(cleared)))});
+    news_detail::put(t, {kind, command::encode(news_detail::dated(t.now(), c, std::move(news)))});
 }
 
 void keep_news(transaction& t, const command::command& c) {
@@ -204,6 +205,7 @@ void keep_news(transaction& t, const command::command& c) {
   }
   if (auto* f = std::get_if<command::findings_changed>(&told.what)) {
     keep_transitions(s, *f);
+    fold_findings(t, *f);
     if (f->raised.empty() && f->cleared.empty()) return;
   }
   kept.what = command::encode(told);

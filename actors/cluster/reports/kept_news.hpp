@@ -17,7 +17,8 @@ void note_rest(transaction& t, const command::command& c);
 void keep_expiry_news(transaction& t, const command::command& c);
 void forget_told_news(transaction& t, const command::command& c);
 void keep_notices(transaction& t, const command::command& c, std::vector<outages::notice> notices);
-void keep_cleared_findings(transaction& t, const command::command& c, command::findings_changed cleared);
+// Of findings that no command has changed just now.
+void keep_findings_news(transaction& t, const command::command& c, command::findings_changed news);
 
 [[nodiscard]] bool alerts_want(const state& s, config::alert_event kind);
 [[nodiscard]] config::alert_event alert_kind_of(command::finding_source source);

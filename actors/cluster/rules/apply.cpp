@@ -8,9 +8,10 @@
 #include "actors/cluster/reports/former_findings.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/reports/kept_news.hpp"
+#include "actors/cluster/outages/absences.hpp"
 #include "actors/cluster/outages/notices.hpp"
 #include "actors/cluster/outages/outages.hpp"
-#include "actors/cluster/outages/quorum_gap.hpp"
+#include "actors/cluster/reports/folded_findings.hpp"
 #include "actors/cluster/fencing/power_cycle.hpp"
 #include "actors/cluster/rules/growth.hpp"
 #include "actors/cluster/rules/lease_coverage.hpp"
@@ -98,6 +99,7 @@ static std::expected<applied, refusal> try_apply(state& s, log_index at, const c
     keep_expiry_news(t, c);
     leases.carry_over(t);
     follow_former_findings(t, c);
+    follow_incident(t, c);
     if (log == log_kind::real) outage_rules::follow_outages(t, c);
     if (!refused)
       if (auto full = rules::check_growth(t, c, size_before); full != refusal::none) return std::unexpected(full);
@@ -149,6 +151,7 @@ std::optional<stamp> next_deadline(const state& s) {
   if (auto at = next_vote_release(s)) due(*at);
   if (auto at = outage_rules::next_notice(s)) due(*at);
   if (auto at = next_former_findings(s)) due(*at);
+  if (auto* open = s.find(incident_key{})) due(std::max(open->value.due, s.now()));
   if (auto at = next_failure_pause_end(s)) due(*at);
   if (auto at = locations_change_at(s); at && *at > s.now()) due(*at);
   return first;

@@ -114,6 +114,9 @@ public:
   bool is_orphan(const outage_key&, const auto&) const { return false; }
   bool is_orphan(const news_key&, const auto&) const { return false; }
   bool is_orphan(const cleanup_key&, const auto&) const { return false; }
+  bool is_orphan(const steady_clock_key&, const auto&) const { return false; }
+  bool is_orphan(const availability_log_key&, const auto&) const { return false; } // it outlasts its resource
+  bool is_orphan(const incident_key&, const auto&) const { return false; }
   bool is_orphan(const recovery_key&, const auto&) const { return false; }
 
   // Of a directive whose subject exists.

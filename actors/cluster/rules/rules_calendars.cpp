@@ -2,7 +2,6 @@
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger/cluster_clock.hpp"
-#include "actors/cluster/outages/outage_book.hpp"
 #include "actors/cluster/rules/rules.hpp"
 
 #include <algorithm>
@@ -26,7 +25,6 @@ refusal check(const state& s, const provenance&, const command::calendars& c) {
 void effect(transaction& t, const provenance&, const command::calendars& c) {
   const auto& s = t.now();
   auto before = date_of(s, s.now()) - s.now();
-  if (s.has(feature::steady_outage_dates) && c.ahead < before) outage_rules::keep_present_dates(t);
   if (before != c.ahead) {
     auto* found = s.find(clock_history_key{});
     auto periods = found ? found->value.periods : std::vector<clock_period>{};

@@ -21,6 +21,9 @@ void put_results(transaction& t, const node_name& node, address::tracking_result
                  const std::set<address::condition_id>& configured) {
   std::erase_if(results.conditions, [&](const auto& each) { return !configured.contains(each.id); });
   std::erase_if(results.networks, [&](const auto& each) { return !configured.contains(each.link); });
+  for (auto& each : results.conditions) // a node sends its spells only once
+    if (const auto* before = result_of(t.now(), node, each.id); before != nullptr && each.spells.empty())
+      each.spells = before->spells;
   if (results.conditions.empty())
     t.erase(tracking_key{node});
   else

@@ -25,6 +25,12 @@ config::cluster with_key(std::size_t nodes = 2) {
   return c;
 }
 
+using address::gap_cause;
+
+address::served_address after_gaps(std::vector<address::service_gap> gaps) {
+  return {.resource = vip, .gaps = std::move(gaps)};
+}
+
 struct pair_script : script {
   explicit pair_script(const config::cluster& c = with_key()) {
     std::vector<voter> voters;
@@ -37,9 +43,19 @@ struct pair_script : script {
     REQUIRE(join(name, number) == refusal::none);
     for (const auto* resource : {"db", "other", "vip"}) probe(name, resource);
   }
+  void reboot_voter(stamp::duration since_last_write) {
+    REQUIRE(say(command::quorum_regained{since_last_write, {}, true}) == refusal::none);
+    REQUIRE(say(command::node_joined{n1, node("n1").machine, boot_id{mark(2)}, session("n1"), known_level,
+                                     clock - since_last_write}) == refusal::none);
+    for (const auto* resource : {"db", "other", "vip"}) probe("n1", resource);
+  }
   refusal serves(const char* author, const node_name& holder, std::vector<address::served_address> addresses) {
     const address::addresses_served what{holder, std::move(addresses)};
     return say(command::address_report{node_name{author}, session(author), what}, author);
+  }
+  [[nodiscard]] outages::span longest_downtime() const {
+    const auto& a = s.find(availability_key{vip})->value;
+    return a.planned.downtime + a.unplanned.downtime + a.correction;
   }
   [[nodiscard]] std::vector<outages::record> outages() const {
     std::vector<outages::record> all;
@@ -103,10 +119,10 @@ TEST_CASE("the stand-in's report dates the outage of a voter that was off for an
   pair_script c;
   c.run("vip", "n1");
   c.clock += 2h;
-  c.boot("n1", 2);
+  c.reboot_voter(1h + 5s);
   confirm_lease(c, "n1");
   REQUIRE(c.start("vip", "n1") == refusal::none);
-  REQUIRE(c.serves("n2", n2, {{vip, {1h, 2100ms, 1h - 2100ms}}}) == refusal::none);
+  REQUIRE(c.serves("n2", n2, {after_gaps({{1h, 1h - 2100ms}})}) == refusal::none);
   CHECK(c.held("vip", "n1") == nullptr);
   const auto all = c.outages();
   REQUIRE(all.size() == 1);
@@ -114,17 +130,16 @@ TEST_CASE("the stand-in's report dates the outage of a voter that was off for an
   CHECK(all[0].downtime == 2100ms);
   CHECK(all[0].began == c.clock - 1h);
   CHECK(all[0].doubt == outages::uncertainty::none);
-  CHECK(c.s.find(availability_key{vip})->value.unplanned.downtime == 2100ms);
+  CHECK(c.longest_downtime() == 2100ms);
 }
 
 TEST_CASE("the time before the stand-in's boot counts as downtime, and the time in which it served does not") {
   pair_script c;
   c.run("vip", "n1");
   c.clock += 2h;
-  c.boot("n1", 2);
+  c.reboot_voter(1h);
   const auto began = c.outages().at(0).began;
-  c.clock += 1h;
-  REQUIRE(c.serves("n2", n2, {{vip, {50min, 10s, 1min, true}}}) == refusal::none);
+  REQUIRE(c.serves("n2", n2, {after_gaps({{50min, 50min - 10s, gap_cause::unknown}})}) == refusal::none);
   CHECK(c.outages().at(0).began == began);
   CHECK(c.outages().at(0).downtime == c.clock - 50min - began + 10s);
 }
@@ -133,18 +148,17 @@ TEST_CASE("a stand-in's late report corrects the outage that the voter's observa
   pair_script c;
   c.run("vip", "n1");
   c.clock += 2h;
-  c.boot("n1", 2);
-  c.clock += 1h;
+  c.reboot_voter(1h);
   REQUIRE(c.serves("n1", n2, {{vip}}) == refusal::none);
   REQUIRE(c.outages().at(0).is_over());
   CHECK(c.outages().at(0).downtime >= 1h);
   c.clock += 1min;
   for (int repeated = 0; repeated < 2; ++repeated) {
-    REQUIRE(c.serves("n2", n2, {{vip, {1h, 3s, 1h - 3s}}}) == refusal::none);
+    REQUIRE(c.serves("n2", n2, {after_gaps({{61min, 61min - 3s}})}) == refusal::none);
     REQUIRE(c.outages().size() == 1);
     CHECK(c.outages()[0].is_over());
     CHECK(c.outages()[0].downtime == 3s);
-    CHECK(c.s.find(availability_key{vip})->value.unplanned == outages::totals{1, 3s});
+    CHECK(c.longest_downtime() == 3s);
   }
 }
 
@@ -157,20 +171,35 @@ TEST_CASE("a start that a cut-off node confirms an hour later does not make the 
   REQUIRE(c.start("vip", "n2") == refusal::none);
   c.clock += 1h;
   c.done("vip", "n2");
-  REQUIRE(c.serves("n2", n2, {{vip, {1h, 3s, 1h - 3s}}}) == refusal::none);
+  REQUIRE(c.serves("n2", n2, {after_gaps({{1h, 1h - 3s}})}) == refusal::none);
   REQUIRE(c.outages().size() == 1);
   CHECK(c.outages()[0].downtime == 3s);
-  CHECK(c.s.find(availability_key{vip})->value.planned == outages::totals{1, 3s});
+  CHECK(c.longest_downtime() == 3s);
 }
 
 TEST_CASE("a holder's own gap is recorded with its length") {
   pair_script c;
   c.run("vip", "n2");
   c.clock += 2h;
-  REQUIRE(c.serves("n2", n2, {{vip, {10min, 5s, 10min - 5s}}}) == refusal::none);
+  REQUIRE(c.serves("n2", n2, {after_gaps({{10min, 10min - 5s, gap_cause::no_quorum}})}) == refusal::none);
   REQUIRE(c.outages().size() == 1);
   CHECK(c.outages()[0].downtime == 5s);
   CHECK(c.outages()[0].began == c.clock - 10min);
+}
+
+TEST_CASE("each gap on the survivor is an outage with its own cause") {
+  pair_script c;
+  c.run("vip", "n1");
+  c.clock += 2h;
+  c.reboot_voter(1h);
+  REQUIRE(c.serves("n2", n2, {after_gaps({{1h, 1h - 3s}, {30min, 30min - 15s, gap_cause::unfit}})}) == refusal::none);
+  const auto all = c.outages();
+  REQUIRE(all.size() == 2);
+  CHECK(all[0].downtime == 3s);
+  CHECK(all[0].why.node == n1);
+  CHECK(all[1].downtime == 15s);
+  CHECK(all[1].why == outages::cause{outages::cause_kind::address_unfit, n2, vip});
+  CHECK(c.longest_downtime() == 18s);
 }
 
 TEST_CASE("an address that the voter sees on its lost peer has no outage until that ends") {

@@ -33,7 +33,11 @@ TEST_CASE("after the raise, the state, its snapshot and a mirror have one digest
   auto c = upgraded_cluster();
   mirror copy(c.s);
   REQUIRE(c.operator_says(command::level_set{known_level}) == refusal::none);
-  CHECK(c.last.touched == std::vector<record_key>{charter_key{}}); // so no resource restarts
+  auto decisive = c.last.touched;
+  std::erase_if(decisive, [](const record_key& key) {
+    return std::visit([]<class Key>(const Key&) { return is_account_key<Key>; }, key);
+  });
+  CHECK(decisive == std::vector<record_key>{charter_key{}}); // so no resource restarts
   copy.follow({c.s.index(), c.s.now(), changes_of(c.s, c.last.touched), {}});
   CHECK(copy.now().content() == c.s.content());
   auto snapshot = encode_snapshot(c.s);

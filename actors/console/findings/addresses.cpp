@@ -94,11 +94,6 @@ void add_address_findings(cluster_status& out, const cluster::state& s, stamp no
 
 namespace tracking_view {
 
-finding_kind kind_of(const cluster::address_condition& c, bool on_holder) {
-  if (c.link) return on_holder ? finding_kind::no_carrier_on_holder : finding_kind::no_carrier;
-  return on_holder && c.track.weight == 0 ? finding_kind::track_failed_on_holder : finding_kind::track_failed;
-}
-
 // Services are expected to be down on a node that an operator has taken out of use.
 bool is_candidate(const cluster::state& s, const config::resource& r, const node_name& node) {
   using command::directive_kind;
@@ -113,20 +108,6 @@ bool is_candidate(const cluster::state& s, const config::resource& r, const node
 
 bool holds(const cluster::state& s, const config::resource& r, const node_name& node) {
   return s.find(cluster::holder_key{r.name, 0, node, cluster::member_of(s, node)->boot}) != nullptr;
-}
-
-// One finding for the address on this node: the most serious one.
-std::optional<finding> finding_on(const cluster::state& s, const config::resource& r, const node_name& node) {
-  const bool on_holder = holds(s, r, node);
-  std::optional<finding> worst;
-  for (const auto& c : cluster::conditions_of(r)) {
-    const auto* found = cluster::result_of(s, node, c.id);
-    if (found == nullptr || !address::has_failed(found->is) || !c.applies_to(node)) continue;
-    const auto kind = kind_of(c, on_holder);
-    if (!worst || kind < worst->kind)
-      worst = finding{.kind = kind, .node = node, .resource = r.name, .cause = found->cause};
-  }
-  return worst && (on_holder || is_candidate(s, r, node)) ? worst : std::nullopt;
 }
 
 std::vector<node_name> nodes_with_mac(const cluster::state& s, const std::string& mac) {
@@ -184,8 +165,11 @@ std::vector<finding> tracking_findings(const cluster::state& s) {
   const auto failed = [](const address::condition_result& each) { return address::has_failed(each.is); };
   for (const auto& [key, record] : s.all<cluster::tracking_key>()) {
     if (!cluster::acting_session(s, key.node) || std::ranges::none_of(record.value.conditions, failed)) continue;
-    for (const auto* r : cluster::tracked_on(s.config().value, key.node))
-      if (auto found = tracking_view::finding_on(s, *r, key.node)) out.push_back(std::move(*found));
+    for (const auto* r : cluster::tracked_on(s.config().value, key.node)) {
+      const bool on_holder = tracking_view::holds(s, *r, key.node);
+      auto found = condition_finding(*r, key.node, record.value.conditions, on_holder);
+      if (found && (on_holder || tracking_view::is_candidate(s, *r, key.node))) out.push_back(std::move(*found));
+    }
   }
   if (!s.all<cluster::tracking_key>().empty())
     for (const auto& r : s.config().value.resources)
@@ -252,7 +236,7 @@ void correct_pair_holders(std::vector<holder_line>& holders, const cluster::stat
   for (auto& h : holders) h.pair_failover = cluster::has_pair_failover(s, h.resource);
 }
 
-void correct_pair_status(cluster_status& out, const diagnosis::cluster_diagnosis& d) {
+static void correct_pair_status(cluster_status& out, const diagnosis::cluster_diagnosis& d) {
   using namespace pair_rows;
   const auto& s = d.state();
   const auto& known = d.knowledge();
@@ -266,6 +250,23 @@ void correct_pair_status(cluster_status& out, const diagnosis::cluster_diagnosis
   }
   std::erase_if(out.findings, [&](const finding& f) { return is_superseded(f, seen, !known.unled); });
   add_findings(out, s, known, seen);
+}
+
+void correct_address_status(cluster_status& out, const diagnosis::cluster_diagnosis& d) {
+  using enum finding_kind;
+  correct_pair_status(out, d);
+  const auto& known = d.knowledge();
+  if (!known.unled) return;
+  std::erase_if(out.findings, [&](const finding& f) {
+    const bool of_condition =
+        f.kind == no_carrier_on_holder || f.kind == track_failed_on_holder || f.kind == track_failed;
+    return of_condition && f.node == known.self && known.addresses.status.addresses.contains(f.resource) &&
+           known.addresses.status.addresses.at(f.resource).is_active;
+  });
+  for (auto& f : own_condition_findings(d.state(), known)) {
+    const auto is_same = [&](const finding& old) { return old.kind == f.kind && old.resource == f.resource; };
+    if (std::ranges::none_of(out.findings, is_same)) out.findings.push_back(std::move(f));
+  }
 }
 
 } // namespace troupe::console

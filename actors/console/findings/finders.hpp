@@ -2,8 +2,8 @@
 // and their findings are not yet described. `now` is cluster time. Pure.
 #pragma once
 
-#include "actors/address/hook_failure.hpp"
 #include "actors/diagnosis/diagnosis.hpp"
+#include "actors/diagnosis/own_findings.hpp"
 #include "actors/supervisor/upgrade/level_raise.hpp"
 #include "messages/consensus.hpp"
 #include "messages/console/status_rows.hpp"
@@ -19,7 +19,6 @@ using finding_list = std::vector<finding>;
 // --- quorum.cpp ---
 void add_local_findings(const node_status& s, finding_list& out); // also without a cluster
 finding stall_finding(const consensus::stalled_node& stalled);
-finding_list hook_findings(const node_name& self, const std::vector<address::hook_failure>& failures);
 
 // --- nodes.cpp ---
 void add_node_findings(const node_status& s, finding_list& out);
@@ -84,7 +83,7 @@ finding_list tracking_findings(const cluster::state& s);
 // Only a confirmation by the operator, or the return of the node, would free resources that its lease does not cover.
 [[nodiscard]] bool has_no_power_fencing(const cluster::state& s, const node_name& node);
 void correct_pair_holders(std::vector<holder_line>& holders, const cluster::state& s, const pair_sightings& seen);
-void correct_pair_status(cluster_status& out, const diagnosis::cluster_diagnosis& d); // also the findings
+void correct_address_status(cluster_status& out, const diagnosis::cluster_diagnosis& d); // also the findings
 
 // --- secrets.cpp ---
 void add_unreadable_secrets(cluster_status& out, const cluster::state& s);

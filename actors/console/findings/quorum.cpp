@@ -1,4 +1,4 @@
-// Findings about the answering node: its quorum, its membership, its links and its hooks.
+// Findings about the answering node: its quorum, its membership and its links.
 #include "actors/console/findings/finders.hpp"
 #include "actors/fencing/split_duties.hpp"
 #include "conf/timers.hpp"
@@ -29,6 +29,13 @@ finding lost_quorum(const node_status& s, const quorum_view& q) {
   };
   if (!silent.empty()) {
     const bool even_split = 2 * silent.size() == q.total;
+    if (q.total == 1 && !f.resources.empty() && f.resources.size() == c.services.size()) {
+      f.node = s.node;
+      f.resources.clear();
+      for (const auto& h : c.holders)
+        if (h.node == s.node && serves(h)) f.resources.push_back(h.resource);
+      return as(finding_kind::pair_peer_down, silent);
+    }
     // Only a node that has joined since it booted may continue with half of the votes.
     if (q.total == 1 || (even_split && !s.session && s.unproved.empty()))
       return as(finding_kind::quorum_needs_peer, silent);
@@ -188,14 +195,6 @@ finding stall_finding(const consensus::stalled_node& stalled) {
     return describe({.kind = finding_kind::node_replaying, .node = stalled.node});
   const bool disk = stalled.cause == consensus::stall_cause::disk;
   return describe({.kind = disk ? finding_kind::disk_stalled : finding_kind::network_stalled, .node = stalled.node});
-}
-
-std::vector<finding> hook_findings(const node_name& self, const std::vector<address::hook_failure>& failures) {
-  std::vector<finding> out;
-  for (const auto& f : failures)
-    add(out,
-        {.kind = finding_kind::hook_failed, .node = self, .resource = f.resource, .name = f.program, .cause = f.cause});
-  return out;
 }
 
 } // namespace troupe::console

@@ -174,8 +174,7 @@ TEST_CASE("an act that takes longer than it may") {
   c.clock += 20s;
   CHECK(c.status().overdue.empty());
   c.clock += 1ms;
-  overdue_line late{resource_name{"db"}, 0,   node_name{"n1"}, action::start, c.open_act("db", "n1"), since, 20s,
-                    20s + 1ms,           true};
+  overdue_line late{resource_name{"db"}, 0,   node_name{"n1"}, action::start, c.open_act("db", "n1"), since, 20s, true, 20s + 1ms};
   CHECK(c.status().overdue == std::vector{late});
   c.lose("n1");
   late.reachable = false;

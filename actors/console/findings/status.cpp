@@ -107,7 +107,7 @@ cluster_status whole_status(diagnosis::cluster_diagnosis& d, stamp now, status_c
   add_operations(out, s, now);
   add_level_findings(out.findings, s, now, analysis->level_raise);
   out.findings.append_range(*cache.next_losses(s));
-  correct_pair_status(out, d);
+  correct_address_status(out, d);
   cluster::show_dates(out, s, now);
   return out;
 }

@@ -3,6 +3,8 @@
 #include "actors/cluster/attributes/level_attributes.hpp"
 #include "actors/cluster/attributes/reserved_attributes.hpp"
 #include "actors/cluster/calendars.hpp"
+#include "actors/cluster/outages/accounts.hpp"
+#include "actors/cluster/outages/availability_logs.hpp"
 #include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/requests/removed_requests.hpp"
 #include "actors/cluster/rules/apply.hpp"
@@ -191,6 +193,22 @@ backup_data backup_of(const cluster::state& s) {
   out.of_operators.as_of = s.index();
   for (const auto& [key, found] : s.all<cluster::ticket_key>())
     if (found.value.state == command::ticket_state::granted) out.granted_tickets.push_back(key.name);
+  return out;
+}
+
+// Without quorum nobody knows how an outage went on, so the totals and the report end with the log.
+outage_list outage_listing(const cluster::state& s, stamp now, const ask_history& asked, bool has_quorum) {
+  const auto known_until = has_quorum ? std::max(now, s.now()) : s.now();
+  if (!asked.of_availability)
+    return {cluster::all_outages(s, now), cluster::availabilities(s, known_until), has_quorum};
+  if (!s.has(feature::outage_ranges)) return {.has_quorum = has_quorum};
+  outage_list out{.has_quorum = has_quorum, .as_of = cluster::date_of(s, std::max(now, s.now()))};
+  const auto until = std::min(asked.filter.until.value_or(out.as_of), out.as_of);
+  out.report = cluster::outage_rules::availability_report(
+      s, asked.filter.subjects, asked.filter.since.value_or(until - usual_report_period), until, known_until);
+  std::size_t days = 0;
+  for (auto& line : out.report)
+    if (days += line.days.size(); days > max_report_days) line.days.clear();
   return out;
 }
 

@@ -46,4 +46,7 @@ inline token_list find_api_token(const cluster::state& s, stamp now, const publi
 // The part of the state that `troupe backup` saves.
 backup_data backup_of(const cluster::state& s);
 
+// `now` is cluster time.
+outage_list outage_listing(const cluster::state& s, stamp now, const ask_history& asked, bool has_quorum);
+
 } // namespace troupe::console

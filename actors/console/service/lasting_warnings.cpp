@@ -1,5 +1,6 @@
 #include "actors/console/service/lasting_warnings.hpp"
 
+#include "actors/cluster/holdings.hpp"
 #include "actors/cluster/outages/accounts.hpp"
 #include "actors/cluster/reports/node_findings.hpp"
 #include "actors/console/findings/finders.hpp"
@@ -45,7 +46,8 @@ static bool repeats_outage(const cluster::state& s, const finding& f) {
   using enum finding_kind;
   const bool says_down = is_failure(f.kind) || f.kind == not_promoted || f.kind == no_eligible_node ||
                          f.kind == resource_not_running || f.kind == resources_blocked || f.kind == shutdown_locked ||
-                         f.kind == stopped_after_failure || f.kind == resource_waiting;
+                         f.kind == stopped_after_failure || f.kind == resource_waiting ||
+                         f.kind == track_failed_on_holder || f.kind == no_carrier_on_holder;
   const auto is_down = [&](const resource_name& r) { return cluster::is_in_outage(s, r); };
   return says_down && (is_down(f.resource) || std::ranges::any_of(f.resources, is_down));
 }
@@ -91,12 +93,16 @@ found_warnings find_warnings(const cluster::state& s, stamp now, const own_knowl
         out.current.size() < command::max_published_findings)
       out.current.push_back(std::move(f));
   leave_to_outages(s, now, out);
+  for (const auto& f : out.current)
+    if (f.kind == finding_kind::track_failed && cluster::holder_on(s, f.resource, f.node) != nullptr)
+      out.urgent.push_back(f);
   return out;
 }
 
 std::vector<finding> lasting_warnings(const found_warnings& found, const std::vector<finding>& before) {
   auto known = found.published;
   std::ranges::transform(before, std::back_inserter(known), to_published);
+  std::ranges::transform(found.urgent, std::back_inserter(known), to_published);
   std::vector<finding> lasting;
   for (const auto& f : found.current) {
     const auto now = to_published(f);

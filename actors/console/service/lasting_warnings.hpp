@@ -17,12 +17,13 @@ struct found_warnings {
   std::vector<finding> current;                      // without those that a node publishes itself
   std::vector<command::published_finding> published; // by this or an earlier leader
   bool are_wanted = false;                           // by an alert
+  std::vector<finding> urgent{}; // of `current`: a weighted track has failed on the holder, and no outage says so
 };
 
 // `current` is empty if no alert would report them. It includes the failover forecast. `now` is cluster time.
 [[nodiscard]] found_warnings find_warnings(const cluster::state& s, stamp now, const own_knowledge& known = {});
 
-// Those of `found.current` that are published already or are also in `before`.
+// Those of `found.current` that are urgent, are published already, or are also in `before`.
 [[nodiscard]] std::vector<finding> lasting_warnings(const found_warnings& found, const std::vector<finding>& before);
 
 // Answers one cluster::state_is with find_warnings(), and ends.

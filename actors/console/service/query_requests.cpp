@@ -1,5 +1,4 @@
 // Requests that only read.
-#include "actors/cluster/outages/accounts.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/console/inquiry/excerpt.hpp"
 #include "actors/console/inquiry/inquiry.hpp"
@@ -64,21 +63,22 @@ static void answer_history(caller_actor* self, const caf::actor& keeper, const a
       .then(answered, [from_memory](const caf::error&) { from_memory(); });
 }
 
-static void answer_outages(caller_actor* self, const node::node_parts& parts, const cluster::state_is& s) {
+static void answer_outages(caller_actor* self, const node::node_parts& parts, const cluster::state_is& s,
+                           const ask_history& asked) {
   self->request(parts.replica, part_patience, consensus::ask_status{})
       .then(
-          [self, s](const consensus::replica_status& replica) {
-            reply(self, outage_list{cluster::all_outages(*s.whole, s.now), cluster::availabilities(*s.whole, s.now),
-                                    !replica.leader.empty()});
+          [self, s, asked](const consensus::replica_status& replica) {
+            reply(self, outage_listing(*s.whole, s.now, asked, !replica.leader.empty()));
           },
           fail(self));
 }
 
 void carry_out(caller_actor* self, const ask_history& asked) {
   if (asked.of_outages)
-    return with_state(self, [self](const cluster::state_ptr&, const node::node_parts& parts) {
+    return with_state(self, [self, asked](const cluster::state_ptr&, const node::node_parts& parts) {
       self->request(parts.ledger, part_patience, cluster::ask_state{})
-          .then([self, parts](const cluster::state_is& s) { answer_outages(self, parts, s); }, fail(self));
+          .then([self, parts, asked](const cluster::state_is& s) { answer_outages(self, parts, s, asked); },
+                fail(self));
     });
   self->request(self->state.set.root, part_patience, node::ask_parts{})
       .then([self, asked](const node::node_parts& parts) { answer_history(self, parts.history, asked); }, fail(self));

@@ -1,5 +1,6 @@
 #include "actors/console/service/troubles.hpp"
 
+#include "actors/alerts/alerts.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/reports/node_findings.hpp"
 #include "actors/consensus/messages.hpp"
@@ -34,6 +35,8 @@ std::vector<finding> device_findings(const node_name& self, const fencing::devic
 namespace {
 
 using command::finding_source;
+
+struct track_has_failed {};
 
 constexpr duration patience_with_parts = std::chrono::seconds{2};
 
@@ -167,9 +170,31 @@ void on_contacts(const round_of_checks& round, const consensus::contact_list& co
                    [round](const own_knowledge& known) { search_warnings(round, known); });
 }
 
+// A failed track cannot wait for two looks either. It waits only to see whether its address moves.
+void await_failed_track(troubles_actor* self, const node::node_parts& parts) {
+  constexpr duration time_to_move = std::chrono::milliseconds{500};
+  if (std::exchange(self->state.awaits_tracks, true)) return;
+  self->request(parts.alerts, caf::infinite, alerts::await_failed_track{})
+      .then(
+          [self](alerts::await_failed_track) {
+            self->state.awaits_tracks = false;
+            self->delayed_send(self, time_to_move, track_has_failed{});
+          },
+          [self](const caf::error&) { self->state.awaits_tracks = false; });
+}
+
+void check_tracks(troubles_actor* self, const node::node_parts& parts) {
+  if (!parts.director || !parts.alerts) return;
+  await_failed_track(self, parts);
+  gather_knowledge(self, self->state.self, parts,
+                   [round = round_of_checks{self, parts, false}](const auto& known) { search_warnings(round, known); });
+}
+
 void check_cluster(const round_of_checks& round) {
-  if (round.parts.director && round.parts.alerts)
+  if (round.parts.director && round.parts.alerts) {
+    await_failed_track(round.self, round.parts);
     return round.ask<consensus::contact_list>(round.parts.replica, consensus::ask_contacts{}, on_contacts);
+  }
   auto& state = round.self->state;
   state.cluster_warnings.reset();
   state.stalled.clear();
@@ -244,7 +269,12 @@ caf::behavior troubles(troubles_actor* self, const watching::directory_ptr& dire
         .then([self, look_due](const node::node_parts& parts) { check_host(self, parts, look_due); },
               [](const caf::error&) {}); // the alarm repeats the check
   };
-  return {on_wake, [=](const publish_device_health& asked) { check_devices({self, asked.parts, false}); }};
+  const auto on_failed_track = [=](track_has_failed) {
+    self->request(self->state.root, patience_with_parts, node::ask_parts{})
+        .then([self](const node::node_parts& parts) { check_tracks(self, parts); }, [](const caf::error&) {});
+  };
+  return {on_wake, on_failed_track,
+          [=](const publish_device_health& asked) { check_devices({self, asked.parts, false}); }};
 }
 
 } // namespace troupe::console

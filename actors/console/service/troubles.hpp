@@ -56,6 +56,7 @@ struct troubles_state {
   std::optional<std::vector<finding>> cluster_warnings; // at the last look as the leader
   std::vector<consensus::stalled_node> stalled;         // at the last check as the leader
   std::vector<finding> stalls;                          // of the nodes that were stalled at the last two checks
+  bool awaits_tracks = false;
   instant next_look{};
   env::alarm alarm;
   env::alarm cgroup_alarm; // set only on a host without cgroups

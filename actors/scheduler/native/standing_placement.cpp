@@ -98,6 +98,9 @@ void standing_placement::note(const cluster::delta& changed) {
     void operator()(const cluster::row_change<cluster::availability_key>&) {}
     void operator()(const cluster::row_change<cluster::absence_key>&) {}
     void operator()(const cluster::row_change<cluster::quorum_gap_key>&) {}
+    void operator()(const cluster::row_change<cluster::steady_clock_key>&) {}
+    void operator()(const cluster::row_change<cluster::availability_log_key>&) {}
+    void operator()(const cluster::row_change<cluster::incident_key>&) {}
     void operator()(const cluster::row_change<cluster::former_findings_key>&) {}
     void operator()(const cluster::row_change<cluster::findings_key>&) {}
     void operator()(const cluster::row_change<cluster::delayed_key>&) {}

@@ -214,7 +214,8 @@ std::optional<verdict> loss_watch::judge_one(const cluster::state& s, const node
     if (is_stalled(contact_of(l, node)))
       silence = std::chrono::floor<std::chrono::milliseconds>(
           std::max(silence + conf::stall_limit(timers_), l.now - r.applied_at.value_or(l.now)));
-    out = verdict{code, command::node_lost{node, r.session, evidence_of(l, node, why), silence}};
+    out = verdict{code, command::node_lost{node, r.session, evidence_of(l, node, why), silence, 0,
+                                           is_stalled(contact_of(l, node))}};
   } else {
     nearest_ = nearest_ ? std::min(*nearest_, missing) : missing;
   }

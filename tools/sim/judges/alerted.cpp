@@ -3,6 +3,7 @@
 #include "actors/alerts/mailroom.hpp"
 #include "actors/alerts/mark.hpp"
 #include "actors/alerts/news.hpp"
+#include "actors/cluster/reports/folded_findings.hpp"
 #include "tools/sim/judges/weather_observer.hpp"
 #include "tools/sim/machines/process_table.hpp"
 
@@ -63,7 +64,7 @@ private:
   void happened(const truth_event& event) override {
     if (event.kind == truth_kind::daemon_down && event.machine == leader_) is_leaderless_ = true;
   }
-  void fact(instant at, const command::command& what, const cluster::state&) override {
+  void fact(instant at, const command::command& what, const cluster::state& after) override {
     auto* progress = std::get_if<command::alert_progress>(&what.what);
     if (progress && progress->position && noted_at_ + known_everywhere_after <= at) {
       known_ = std::exchange(noted_, progress->position);
@@ -74,10 +75,16 @@ private:
     if (auto* l = std::get_if<command::node_lost>(&what.what)) text = l->node.text + " is lost";
     if (auto* j = std::get_if<command::node_joined>(&what.what)) text = j->node.text + " has joined";
     if (auto* f = std::get_if<command::findings_changed>(&what.what);
-        f && f->source != command::finding_source::devices)
+        f && f->source != command::finding_source::devices) {
       for (auto& ended : f->cleared)
-        if (ended.level != command::finding_level::notice && f->source != command::finding_source::alerts)
+        if (!folded_.erase(ended.identity()) && ended.level != command::finding_level::notice &&
+            f->source != command::finding_source::alerts)
           text = ended.kind + " has ended";
+      for (auto& raised : f->raised)
+        if (after.find(cluster::incident_key{}) && std::ranges::contains(cluster::folded_finding_kinds(), raised.kind))
+          folded_.insert(raised.identity());
+    }
+    if (!after.find(cluster::incident_key{})) folded_.clear();
     if (text.empty()) return;
     const bool critical = std::holds_alternative<command::node_lost>(what.what);
     for (auto& a : configuration()->alerts)
@@ -101,6 +108,8 @@ private:
 
   std::map<std::string, std::map<log_index, news>> owed_; // by recipient
   std::map<std::string, pause_after_failure> pauses_;
+  std::set<std::tuple<std::string, node_name, resource_name, device_name, std::string>>
+      folded_;                                // into the present incident, so their end is no news
   std::optional<alerts::mark> noted_, known_; // in the log: how far they have been told; and so long ago that all know
   instant noted_at_{};
   std::optional<machine_index> leader_; // the latest one

@@ -188,7 +188,7 @@ void spoil_state(state& s, const command::command& c, applied& done, const plant
   if (auto* r = std::get_if<command::address_report>(&c.what); r && good && has(plant::expire_without_majority))
     if (auto* lapse = std::get_if<address::lease_lapsed>(&r->what)) add_missing_lapse(t, *lapse);
   if (has(plant::forget_quorum_gaps))
-    for (auto& key : keys_of<quorum_gap_key>(s)) t.erase(key);
+    for (auto& key : keys_of<absence_key>(s)) t.erase(key);
   if (has(plant::no_late_margin)) open_all_gates(t);
   if (std::holds_alternative<command::tick>(c.what) && has(plant::forget_failures))
     for (auto& key : keys_of<failure_key>(t.now())) t.erase(key);

@@ -21,6 +21,7 @@ struct options : talk_options {
   std::uint32_t last = 20;
   bool versions = false;
   bool outages = false;
+  bool availability = false;
   std::vector<std::string> names;
   std::optional<stamp> since, until;
   bool all = false;
@@ -61,6 +62,11 @@ int search(const options& o) {
   std::optional<config::cluster> now;
   if (!o.names.empty())
     if (auto read = settle::query<console::config_answer>(o, console::ask_config{})) now = std::move(read->configuration);
+  if (o.availability) {
+    auto unknown = o.names;
+    std::erase_if(unknown, [&](const std::string& name) { return !now || names_in(*now, "resources").contains(name); });
+    return show_availability(o, {.subjects = now ? subjects_of(o, *now) : o.names, .since = o.since, .until = o.until}, unknown);
+  }
   if (o.outages) {
     for (auto& name : o.names) // its outages stay, so it is only a warning
       if (now && !is_configured(*now, name)) fail("warning: there is no resource, group or node '" + name + "'.");
@@ -108,6 +114,7 @@ void add_history(CLI::App& troupe, work& chosen) {
   auto& sub = declare(troupe, "history", "Show past events: failures, failovers, fencing and changes",
                       "  troupe history\n"
                       "  troupe history --outages\n"
+                      "  troupe history --availability --since 30d\n"
                       "  troupe history db --since 2h\n"
                       "  troupe history n2 --since '2026-01-31 14:00' --until '2026-01-31 14:30'\n"
                       "  troupe history --all --verbose\n"
@@ -132,8 +139,10 @@ void add_history(CLI::App& troupe, work& chosen) {
   auto* requests = sub.add_flag("--requests", o->requests, "Only the requests of users, including refused ones");
   sub.add_flag("-v,--verbose", o->verbose, "Also show notifications, and probes that found nothing");
   auto* outages = sub.add_flag("--outages", o->outages, "One line for each outage, with its downtime; -v adds its steps");
+  auto* availability = sub.add_flag("--availability", o->availability, "Availability of each service (default: for 30 days)")
+      ->excludes(last, all, requests, outages);
   sub.add_flag("--versions", o->versions, "List the stored configuration versions and their changes")
-      ->excludes(names, since, until, all, requests, outages);
+      ->excludes(names, since, until, all, requests, outages, availability);
   outages->excludes(requests);
   add_talk_options(sub, *o);
   sub.callback([o, last, &chosen] {

@@ -17,7 +17,7 @@ const NO_CONNECTION = "No connection to troupe-web";
 const MOST_EVENTS = 2000;
 const MARGINS = 32; // pixels that the style leaves beside the content
 
-const ofPlace = () => ({ why: undefined, actions: [], facts: {}, older: undefined, full: "" });
+const ofPlace = () => ({ why: undefined, actions: [], facts: {}, older: undefined, availability: undefined, full: "" });
 const nothing = () => ({ cluster: undefined, events: [], failovers: [], addresses: new Map(), ...ofPlace() });
 const known = nothing();
 const views = new Map(); // by page, so that Back finds its filter again
@@ -44,7 +44,7 @@ function read(address) {
 function queryOf({ page, subject, detail }) {
   if (page === "timeline") return /^\d{1,15}$/.test(subject) ? { page, detail: subject } : {};
   if (page === "event") return /^\d{1,15}$/.test(subject) ? { page, subject } : {};
-  if (page === "fencing" || page === "links") return { page };
+  if (["outages", "fencing", "links"].includes(page)) return { page };
   return subject && ["service", "node", "actors", "actor"].includes(page) ? { page, subject, detail } : {};
 }
 
@@ -55,6 +55,7 @@ const hears = {
     known.events = [...(told.anew ? [] : known.events), ...told.events].slice(-MOST_EVENTS);
   },
   older: (told) => { known.older = told; },
+  availability: (told) => { known.availability = told; },
   failovers: (told) => { known.failovers = told; },
   why: (told) => { known.why = told; },
   actions: (told) => { known.actions = told; },

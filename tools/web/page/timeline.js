@@ -1,4 +1,5 @@
 // Who did what, and what followed from it.
+import { availability } from "./availability.js";
 import { picture } from "./failover.js";
 import { clock, day, el, prose, section, to } from "./parts.js";
 
@@ -21,6 +22,8 @@ export function eventRows(events) {
 export function outages(known, width) {
   return [
     el("h1", {}, "Outages"),
+    availability(known.availability),
+    el("h2", {}, "Recent unplanned outages"),
     known.failovers.map((outage) => picture(outage, width)),
     el("p", { class: "faint" }, known.failovers.length === 0 && "No unplanned outage is recorded. ",
       prose("For planned and older outages, run `troupe history --outages`.")),

@@ -69,7 +69,7 @@ void request(script& c, command::directive d) {
   REQUIRE(c.operator_says(std::move(d)) == refusal::none);
 }
 
-const std::string no_quorum = "quorum-needs-peer [n1 vip]", silent = "peers-unreachable [n1]";
+const std::string peer_down = "pair-peer-down n2 [n1 vip]", silent = "peers-unreachable [n1]";
 
 TEST_CASE("a healthy pair of addresses has no finding, and without the key it is told of it") {
   CHECK(found_in(running_pair("n1")).empty());
@@ -84,7 +84,7 @@ TEST_CASE("a healthy pair of addresses has no finding, and without the key it is
 TEST_CASE("a node without quorum names itself as the stand-in") {
   const shown s(running_pair("n1"), apart(n2, {true, true}));
   CHECK(s.row() == "n2 running (stand-in)");
-  CHECK(s.found() == lines{no_quorum, silent, "address-stand-in n2 [n1 vip]"});
+  CHECK(s.found() == lines{peer_down, silent, "address-stand-in n2 [n1 vip]"});
   CHECK(s.why == "vip runs on n2 as a stand-in (pair-failover)");
 }
 
@@ -92,7 +92,8 @@ TEST_CASE("a logged holder without quorum shows what it really does") {
   const auto c = running_pair("n2");
   const shown serving(c, apart(n2, {true}));
   CHECK(serving.row() == "n2 running");
-  CHECK(serving.found() == lines{no_quorum, silent});
+  CHECK(serving.found() == lines{peer_down, silent});
+  CHECK(serving.findings().front().what == "n1 is down or cut off; n2 serves vip");
   CHECK(shown(c, apart(n2, {.why_not = obstacle::peer_serves})).row() == "n1 running");
   CHECK(shown(c, apart(n2, {.why_not = obstacle::no_carrier})).row() == "- NOT SERVED");
 }
@@ -107,7 +108,7 @@ TEST_CASE("an address that nobody serves has a finding with the failed rule") {
   known.addresses.failed_conditions = {
       {cluster::conditions_of(config.resources.back()).back().id, address::verdict::failed, "connection refused"}};
   const shown unfit(c, known);
-  CHECK(unfit.found() == lines{no_quorum, silent, "address-not-served n2 vip track-failed [n1]"});
+  CHECK(unfit.found() == lines{"address-not-served n2 vip track-failed [n1]", "pair-peer-down n2 [n1]", silent});
   CHECK(unfit.why.starts_with("n2 does not serve vip: a required track has failed: connection refused"));
   CHECK(shown(c, apart(n2, {.why_not = obstacle::waiting})).found().back() ==
         "address-stand-in-pending n2 vip waiting [n1]");

@@ -1,8 +1,12 @@
 // I16: the records of outages agree with what really ran (docs/reference/outages.md).
 //
-// A gap lasts from the end of a service's last instance until the cluster has started or promoted one again. When the
-// log knows that instance, the resource's recorded downtime must have grown by the length of the gap. A record may be
-// longer, because it begins at the last sign of health and ends with the health check.
+// A record gives the longest and the least downtime that is possible. Whenever the log knows that a service serves:
+//   - The longest has grown by at least the time in which no instance ran.
+//   - The least has grown by at most the time in which the service was in doubt: no instance both ran on a healthy
+//     node with quorum, and was known to the log as healthy.
+//   - The range between them has grown by at most the time in which a node was unobserved, and the time between two
+//     observations for each interruption.
+// There are three excuses: a monitor that is not due yet, a live migration, and a wrong or stopped clock.
 #include "actors/cluster/holdings.hpp"
 #include "tools/sim/judges/addresses/pair_rules.hpp"
 #include "tools/sim/judges/judges.hpp"
@@ -40,13 +44,23 @@ bool runs_healthy(const cluster::holder& h) {
   return up != nullptr && up->healthy;
 }
 
+double seconds_of(duration d) {
+  return std::chrono::duration<double>(d).count();
+}
+
+struct recorded_range {
+  duration longest{}, width{};
+  [[nodiscard]] recorded_range since(const recorded_range& before) const {
+    return {longest - before.longest, width - before.width};
+  }
+};
+
 class outage_observer final : public user_judge {
 public:
   using user_judge::user_judge;
 
   void see(const truth_event& e) override {
-    if (e.kind == truth_kind::daemon_up) without_quorum_.insert(name_of(e.machine));
-    if (e.kind == truth_kind::daemon_down && without_quorum_.contains(name_of(e.machine))) last_write_moved_at_ = e.at;
+    measure_doubt(e.at);
     if (e.kind == truth_kind::daemon_down) joined_at_.erase(name_of(e.machine));
     if (e.kind == truth_kind::daemon_down) reports_from_[name_of(e.machine)] = instant::max();
     const auto found = watched_.find(e.slice);
@@ -56,7 +70,7 @@ public:
     const bool was_down = !w.gaps.empty() && !w.gaps.back().ended;
     if (really_runs(w.what) != was_down) return;
     if (was_down) return void(w.gaps.back().ended = e.at);
-    if (w.gaps.empty()) w.total_before = total_of(e.slice);
+    if (w.gaps.empty()) w.before_gaps = range_of(e.slice);
     w.gaps.push_back({e.at, name_of(e.machine), e.cause, is_migrating(e.slice), hidden_until(w)});
   }
 
@@ -70,27 +84,29 @@ public:
     leader_ = node;
     const auto stop = clock_stops_.find(node);
     if (stop != clock_stops_.end() && line.at <= stop->second.until + 3 * world_.config().tolerate)
-      of_new_leader_ = stop->second;
+      stop->second.of_leader = true;
   }
 
   void struck(instant at, const fault& f) override {
+    if (std::holds_alternative<faults::agent_hangs>(f.what)) hangs_.emplace_back(at + f.lasts, f.lasts);
     const auto* paused = std::get_if<faults::pause>(&f.what);
     if (paused != nullptr) resumed_at_[paused->node] = std::max(resumed_at_[paused->node], at + f.lasts);
     if (paused == nullptr || !paused->clock_stops) return;
-    if (paused->node == leader_) leader_clock_stopped_until_ = at + f.lasts;
-    clock_stops_[paused->node] = {at, at + f.lasts};
+    clock_stops_[paused->node] = {at, at + f.lasts, paused->node == leader_};
   }
 
   void each_second(instant at) override {
     if (world_.log().level() < oldest_level) return; // data that awaits its import has no outage records
     std::erase_if(watched_, [&](const auto& w) { return !counts(w.second.what); });
+    measure_doubt(at);
     for (const auto& s : services_of(world_.config())) {
       if (!counts(s) || !is_known_to_serve(s)) continue;
       if (is_recorded_as_down(s.resource))
         report(at, "I16", fmt::format("{} serves, and its outage was never closed", s.name()));
       auto& w = watched_.try_emplace(s.resource, watch{s}).first->second;
-      if (!w.gaps.empty() && w.gaps.back().ended && !awaits_probe(s))
-        judge(at, s, std::exchange(w.gaps, {}), w.total_before);
+      if (awaits_report(s)) continue;
+      if (!w.gaps.empty() && w.gaps.back().ended) judge_gaps(at, s, std::exchange(w.gaps, {}), w.before_gaps);
+      judge_doubt(at, w);
     }
   }
 
@@ -107,11 +123,20 @@ private:
   };
   struct clock_stop {
     instant from, until;
+    bool of_leader = false; // also if it was elected at the end of the pause
+  };
+  struct doubt { // since the service last served for a while
+    recorded_range before;
+    instant began, ended{};
+    duration length{}, unobserved{};
+    unsigned interruptions = 0;
   };
   struct watch { // of a service that has served since it became wanted
     service what;
     std::vector<gap> gaps{}; // since the log last knew that it serves
-    duration total_before{};
+    recorded_range before_gaps{};
+    std::optional<doubt> doubts{}; // unset until it has served beyond doubt
+    bool was_certain = false;
     std::map<node_name, instant> silent_ends{};
   };
 
@@ -149,19 +174,21 @@ private:
     }
   }
 
-  // The log still has an instance that is gone, and its node can yet report when it ended.
-  [[nodiscard]] bool awaits_probe(const service& s) const {
+  // The log still has an instance on a node that can yet report when it ended.
+  [[nodiscard]] bool awaits_report(const service& s) const {
     return std::ranges::any_of(world_.log().all<cluster::holder_key>(), [&](const auto& h) {
       const auto& node = h.first.node;
       return h.first.resource.text == s.resource && is_confirmed(h.second.value, s) &&
-             world_.log().template is<cluster::joined>(node) && world_.find(s.resource, node) == nullptr;
+             world_.log().template is<cluster::joined>(node) &&
+             (world_.find(s.resource, node) == nullptr || !reaches_log(node));
     });
   }
 
   void fact(instant at, const command::command& c, const cluster::state& after) override {
-    without_quorum_.clear();
     last_command_at_ = at;
     if (const auto* join = std::get_if<command::node_joined>(&c.what)) joined_at_[join->node] = at;
+    measure_doubt(at);
+    tracking_ = after.all<cluster::tracking_key>();
     records_ = after.all<cluster::availability_key>();
     if (const auto* report = std::get_if<command::report>(&c.what)) note_failed_monitors(*report);
     note_ended_migrations(at);
@@ -217,16 +244,18 @@ private:
     return world_.quorum().contains(node) && joined != joined_at_.end() && joined->second + 1s <= world_.now();
   }
 
-  [[nodiscard]] bool is_known_to_serve(const service& s) const {
+  [[nodiscard]] bool is_known_on(const service& s, const node_name& node) const {
     const auto& log = world_.log();
-    return std::ranges::any_of(serving_nodes(world_, s), [&](const node_name& node) {
-      if (!log.is<cluster::joined>(node) || log.find(cluster::inventory_key{node}) != nullptr) return false;
-      if (!reaches_log(node)) return false;
-      if (fails_over_in_pair(world_, s.resource) && !could_report(node)) return false;
-      const auto* h =
-          log.find(cluster::holder_key{resource_name{s.resource}, 0, node, log.find(cluster::member_key{node})->boot});
-      return h != nullptr && is_confirmed(*h, s) && has_its_clones(s, node);
-    });
+    if (!log.is<cluster::joined>(node) || log.find(cluster::inventory_key{node}) != nullptr) return false;
+    if (!reaches_log(node)) return false;
+    if (fails_over_in_pair(world_, s.resource) && !could_report(node)) return false;
+    const auto* h =
+        log.find(cluster::holder_key{resource_name{s.resource}, 0, node, log.find(cluster::member_key{node})->boot});
+    return h != nullptr && is_confirmed(*h, s) && has_its_clones(s, node) && !has_failed_track(s, node);
+  }
+
+  [[nodiscard]] bool is_known_to_serve(const service& s) const {
+    return std::ranges::any_of(serving_nodes(world_, s), [&](const node_name& node) { return is_known_on(s, node); });
   }
 
   [[nodiscard]] const outages::availability* record_of(const std::string& resource) const {
@@ -236,15 +265,49 @@ private:
   [[nodiscard]] bool is_recorded_as_down(const std::string& resource) const {
     return record_of(resource) != nullptr && record_of(resource)->is == outages::service_state::down;
   }
-  [[nodiscard]] duration total_of(const std::string& resource) const {
+  [[nodiscard]] recorded_range range_of(const std::string& resource) const {
     const auto* r = record_of(resource);
-    return r != nullptr ? r->planned.downtime + r->unplanned.downtime : outages::span{};
+    if (r == nullptr) return {};
+    return {r->planned.downtime + r->unplanned.downtime + r->correction, r->uncertain};
   }
 
-  // The cluster knows only what its monitors see. They may miss a failure until they are due, and a live migration
-  // is no outage until it has failed.
-  [[nodiscard]] duration unseen_part(const service& s, const gap& g) const {
-    if (g.in_migration) return std::min(g.migration_ended.value_or(*g.ended), *g.ended) - g.began;
+  [[nodiscard]] bool is_observed(const node_name& node) const {
+    return world_.quorum().contains(node) && reaches_log(node) && world_.log().is<cluster::joined>(node);
+  }
+
+  [[nodiscard]] bool is_certain(const service& s) const {
+    return std::ranges::any_of(serving_nodes(world_, s),
+                               [&](const node_name& node) { return is_observed(node) && is_known_on(s, node); });
+  }
+
+  [[nodiscard]] bool has_failed_track(const service& s, const node_name& node) const {
+    const auto results = tracking_.find({node});
+    return is_address(world_.config(), s.resource) && results != tracking_.end() &&
+           std::ranges::any_of(results->second.value.conditions,
+                               [](const auto& c) { return c.is != address::verdict::holds; });
+  }
+
+  // The time since the last call is in doubt unless the service was certain at both of its ends.
+  void measure_doubt(instant at) {
+    const auto step = at - std::exchange(measured_at_, at);
+    const auto& log = world_.log();
+    const bool observes_all =
+        std::ranges::all_of(log.all<cluster::holder_key>(), [&](const auto& h) { return is_observed(h.first.node); });
+    const bool was_observed = std::exchange(was_observed_, observes_all) && observes_all;
+    for (auto& [name, w] : watched_) {
+      const bool certain = log.resource(name) != nullptr && is_certain(w.what);
+      const bool was_certain = std::exchange(w.was_certain, certain);
+      if (!w.doubts) continue;
+      if (!was_observed) w.doubts->unobserved += step;
+      if (!was_observed || !certain) w.doubts->ended = at;
+      if (certain && was_certain) continue;
+      w.doubts->length += step;
+      w.doubts->interruptions += was_certain ? 1U : 0U;
+    }
+  }
+
+  // The first excuse. A failure that no monitor has found counts from the next event that the cluster sees.
+  [[nodiscard]] duration before_monitor(const service& s, const gap& g) const {
     const bool was_disturbed = !world_.health().machine_ok(g.node, g.began) || world_.member_disturbed_at() >= g.began;
     if (!is_silent(g.cause)) return std::max(std::min(g.hidden_until, *g.ended) - g.began, {});
     if (g.was_noticed && !was_disturbed) return {};
@@ -252,39 +315,35 @@ private:
     return std::min(length, time_to_notice(*world_.log().resource(s.resource)).value_or(length));
   }
 
-  // Only dates can bridge the time in which a daemon did not run.
-  [[nodiscard]] bool depends_on_wrong_clock(instant since) const {
-    if (leader_clock_stopped_until_ > since) return true; // cluster time has stood still with it
+  // The second one. A live migration is no outage until it has failed.
+  static duration of_migration(const gap& g) {
+    return g.in_migration ? std::min(g.migration_ended.value_or(*g.ended), *g.ended) - g.began : duration{};
+  }
+
+  // The third one: by how much clocks may have falsified lengths since then. The leader's clock gives cluster time, and
+  // only dates can bridge the time in which a daemon did not run.
+  [[nodiscard]] duration clock_error(instant since) const {
     const auto& health = world_.health();
-    const bool is_wrong =
-        clocks_disagreed_at_ >= since || health.had<faults::calendar_jump>(since - clocks_compared_every);
     const auto was_restarted = [&](const auto& n) { return health.daemon_started(n.name, since); };
-    return is_wrong && (health.had<faults::pause>(since) || std::ranges::any_of(world_.config().nodes, was_restarted));
+    if ((clocks_disagreed_at_ >= since || health.had<faults::calendar_jump>(since - clocks_compared_every)) &&
+        (health.had<faults::pause>(since) || std::ranges::any_of(world_.config().nodes, was_restarted)))
+      return duration::max() / 4; // any amount
+    duration sum{};
+    for (const auto& [node, stop] : clock_stops_)
+      if (stop.until > since && (stop.of_leader || health.daemon_started(node, since))) sum += stop.until - stop.from;
+    return sum;
   }
 
-  static duration overlap(const gap& g, const clock_stop& stop) {
-    return std::max(std::min(*g.ended, stop.until) - std::max(g.began, stop.from), {});
-  }
-
-  // A new daemon dates its absence by the system clock, which is wrong after it has stood still.
-  [[nodiscard]] duration missed_by_restarted_daemon(const gap& g) const {
-    const auto stop = clock_stops_.find(g.node);
-    const bool applies = stop != clock_stops_.end() && world_.health().daemon_started(g.node, g.began);
-    return applies ? overlap(g, stop->second) : duration{};
-  }
-
-  void judge(instant at, const service& s, const std::vector<gap>& gaps, duration total_before) {
+  void judge_gaps(instant at, const service& s, const std::vector<gap>& gaps, recorded_range before) {
     const auto began = gaps.front().began;
-    if (depends_on_wrong_clock(began) || last_write_moved_at_ > began) return;
-    duration length{}, allowed{};
+    duration length{}, excused = clock_error(began);
     for (const auto& g : gaps) {
       length += *g.ended - g.began;
-      allowed += unseen_part(s, g);
-      allowed += std::max(overlap(g, of_new_leader_), missed_by_restarted_daemon(g));
+      excused += std::max(before_monitor(s, g), of_migration(g));
     }
-    count_case();
-    const auto recorded = total_of(s.resource) - total_before;
-    if (recorded + allowed + precision(length) >= length) return;
+    if (excused < length) count_case();
+    const auto recorded = range_of(s.resource).since(before).longest;
+    if (recorded + excused + precision(length) >= length) return;
     report(at, "I16",
            fmt::format("{} was down for {:.1f} s from {:.1f} s on, and {}", s.name(), seconds_of(length),
                        seconds_of(began.time_since_epoch()),
@@ -292,20 +351,51 @@ private:
                                               : fmt::format("only {:.1f} s are recorded", seconds_of(recorded))));
   }
 
-  static double seconds_of(duration d) { return std::chrono::duration<double>(d).count(); }
+  // A silent node is declared lost after three times `tolerate`, and an idle daemon writes every 10 s. A monitor that
+  // hangs observes nothing, and is repeated.
+  [[nodiscard]] duration between_observations(const service& s, instant since) const {
+    const auto& r = *world_.log().resource(s.resource);
+    const auto usual = std::max<duration>(time_to_notice(r).value_or(0s), 3 * world_.config().tolerate + 10s);
+    auto out = usual;
+    for (const auto& [until, length] : hangs_) out += until + usual > since ? length : duration{};
+    return out;
+  }
+
+  // A late report can still correct a record, so the sums are reset only after a calm minute.
+  void judge_doubt(instant at, watch& w) {
+    if (!w.was_certain) return;
+    const auto now = range_of(w.what.resource);
+    if (w.doubts) {
+      const auto& d = *w.doubts;
+      const auto recorded = now.since(d.before);
+      const auto excused = clock_error(d.began) + (d.interruptions + 1) * precision({}) + d.length / 20;
+      const auto text = [&](const char* what, duration amount, const char* limit, duration of_limit) {
+        return fmt::format("{} has {} {:.1f} s since {:.1f} s, but {} for only {:.1f} s", w.what.name(), what,
+                           seconds_of(amount), seconds_of(d.began.time_since_epoch()), limit, seconds_of(of_limit));
+      };
+      if (const auto least = recorded.longest - recorded.width; least > d.length + excused)
+        report(at, "I16", text("a certain downtime of", least, "was in doubt", d.length));
+      else if (recorded.width > d.unobserved + d.interruptions * between_observations(w.what, d.began) + excused)
+        report(at, "I16", text("an uncertain downtime of", recorded.width, "a node was unobserved", d.unobserved));
+      else if (at < std::max(d.began, d.ended) + 1min)
+        return;
+    }
+    w.doubts = was_observed_ ? std::optional(doubt{now, at}) : std::nullopt;
+  }
 
   std::map<std::string, watch> watched_;
-  instant clocks_disagreed_at_{}, leader_clock_stopped_until_{};
+  std::vector<std::pair<instant, duration>> hangs_; // of agents: the end and the length
+  instant clocks_disagreed_at_{};
   node_name leader_;
   std::map<node_name, clock_stop> clock_stops_; // the latest of each node
-  clock_stop of_new_leader_{};                  // it was elected at the end of that pause
   std::map<node_name, instant> reports_from_, resumed_at_;
   std::set<node_name> rejoining_; // they have stopped their resources on their own
   instant last_command_at_{};
   std::map<node_name, instant> joined_at_; // of the running daemons
-  std::set<node_name> without_quorum_;     // their daemons have started after the last command
-  instant last_write_moved_at_{};          // one of them has ended, and its successor dates the gap by its last write
+  instant measured_at_{};
+  bool was_observed_ = false;
   cluster::table<cluster::availability_key> records_;
+  cluster::table<cluster::tracking_key> tracking_;
 };
 
 } // namespace outage_judge

@@ -6,7 +6,7 @@
 
 namespace troupe::sim::user_judges_test {
 
-TEST_CASE("outage records: one that is missing, too short or never closed is found") {
+TEST_CASE("outage records: one that is missing, too short, too long, too vague or never closed is found") {
   running c(outages_are_recorded);
   c.stop("db", n1);
   c.objects_after(20s);
@@ -29,6 +29,17 @@ TEST_CASE("outage records: one that is missing, too short or never closed is fou
   SUBCASE("too short") {
     falsify([](outages::availability& a) { a.planned.downtime = 15s; });
     expected = "only 15.0 s are recorded";
+  }
+  SUBCASE("too long") {
+    falsify([](outages::availability& a) { a.planned.downtime = 30s; });
+    expected = "but was in doubt for only 20.0 s";
+  }
+  SUBCASE("a range of one observation") {
+    falsify([](outages::availability& a) { a.planned.downtime += 10s, a.uncertain = 10s; });
+  }
+  SUBCASE("too vague") {
+    falsify([](outages::availability& a) { a.planned.downtime += 1min, a.uncertain = 1min; });
+    expected = "but a node was unobserved for only 0.0 s";
   }
   SUBCASE("never closed") {
     falsify([](outages::availability& a) { a.is = outages::service_state::down; });

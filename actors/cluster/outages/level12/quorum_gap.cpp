@@ -1,21 +1,13 @@
-#include "actors/cluster/outages/quorum_gap.hpp"
+#include "actors/cluster/outages/level12/quorum_gap.hpp"
 
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/rules/rules.hpp"
-#include "messages/config/even_split.hpp"
 
 #include <algorithm>
 
-namespace troupe::cluster::rules {
+namespace troupe::cluster::outage_rules::level12 {
 
-refusal check(const state&, const provenance& from, const command::quorum_regained& c) {
-  const bool is_valid = !from.by.user && c.uncounted >= outages::span{} && c.uncounted <= c.missing &&
-                        c.missing <= outage_rules::longest_age;
-  return is_valid ? refusal::none : refusal::not_its_own;
-}
-
-void effect(transaction& t, const provenance&, const command::quorum_regained& c) {
+void note_quorum_gap(transaction& t, const command::quorum_regained& c) {
   const auto& gaps = t.now().all<quorum_gap_key>();
   if (gaps.size() == outages::max_quorum_gaps) t.erase(quorum_gap_key(gaps.begin()->first));
   t.put(quorum_gap_key{t.at()}, {t.at(), t.now().now(), c.missing, c.uncounted, c.is_estimated});
@@ -25,10 +17,6 @@ void effect(transaction& t, const provenance&, const command::quorum_regained& c
     if (!stored.value.is_over()) ongoing.push_back(key);
   for (const auto& key : ongoing) t.update(key, [&](outages::record& o) { o.opened += c.uncounted; });
 }
-
-} // namespace troupe::cluster::rules
-
-namespace troupe::cluster::outage_rules {
 
 // A leader that has restarted may know less than a node that was online until the gap began.
 static void extend_estimated_gap(transaction& t, outages::span absent_for) {
@@ -121,10 +109,6 @@ log_index last_report_of(const state& s, const node_name& node) {
   return last;
 }
 
-outages::span time_to_stop(const state& s) {
-  return 3 * std::chrono::ceil<outages::span>(s.config().value.tolerate);
-}
-
 std::optional<outages::absence> unheard_since_gap(const state& s, const node_name& node) {
   if (s.all<absence_key>().empty()) return std::nullopt;
   const auto heard = last_word_of(s, node);
@@ -150,10 +134,8 @@ bool is_recent(const state& s, const outages::absence& gap) {
   return span(gap.to, date_of(s, s.now())) <= std::chrono::ceil<outages::span>(s.config().value.boot_grace);
 }
 
-bool stops_without_quorum(const state& s, const resource_name& resource) {
-  if (s.config().value.no_quorum != config::no_quorum_policy::stop) return false;
-  const bool is_pair = s.has(feature::full_turns) && s.constitution().voters.size() == 2;
-  return !is_pair || config::stopped_in_even_split(s.model()).contains(resource);
+bool stops_without_quorum(const state& s) {
+  return s.config().value.no_quorum == config::no_quorum_policy::stop;
 }
 
-} // namespace troupe::cluster::outage_rules
+} // namespace troupe::cluster::outage_rules::level12

@@ -1,4 +1,4 @@
-#include "actors/cluster/outages/onset.hpp"
+#include "actors/cluster/outages/level12/onset.hpp"
 
 #include "actors/cluster/addresses/address_failover.hpp"
 #include "actors/cluster/addresses/address_leases.hpp"
@@ -8,13 +8,13 @@
 #include "actors/cluster/fencing/fence_tests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/records.hpp"
-#include "actors/cluster/outages/quorum_gap.hpp"
+#include "actors/cluster/outages/level12/quorum_gap.hpp"
 #include "actors/cluster/requests/restarts.hpp"
 #include "messages/config/model.hpp"
 
 #include <algorithm>
 
-namespace troupe::cluster::outage_rules {
+namespace troupe::cluster::outage_rules::level12 {
 
 namespace onset_detail {
 
@@ -156,12 +156,6 @@ private:
 using onset_detail::cause_kind;
 using onset_detail::uncertainty;
 
-std::string short_error(const std::string& note) {
-  if (note.size() <= outages::max_error) return note;
-  const auto end = note.find_last_of(" \n", outages::max_error);
-  return note.substr(0, end == std::string::npos ? 0 : end) + " ...";
-}
-
 const relatives& onset_finder::relatives_of(const resource_name& resource) {
   if (!relatives_ || relatives_->first != resource)
     relatives_.emplace(resource, outage_rules::relatives_of(s_, resource));
@@ -276,9 +270,9 @@ std::optional<onset> onset_finder::of_restart(const resource_name& resource, con
                           onset_detail::maintenance_began_after(s_, first_gap_within(s_, age)));
   // A daemon renews no lease before it has joined.
   const bool has_ended =
-      is_leased ? std::max(lacked_quorum_for(s_, age), since_first_gap(s_, age)) > onset_detail::tolerate(s_)
-                : lacked_quorum_for(s_, age) > time_to_stop(s_) && !is_address(s_, resource) &&
-                      stops_without_quorum(s_, resource);
+      is_leased
+          ? std::max(lacked_quorum_for(s_, age), since_first_gap(s_, age)) > onset_detail::tolerate(s_)
+          : lacked_quorum_for(s_, age) > time_to_stop(s_) && !is_address(s_, resource) && stops_without_quorum(s_);
   if (!has_ended) return std::nullopt;
   // A lone holder serves its addresses for as long as its daemon runs.
   const bool was_alone = is_leased && served_without_quorum(s_.model(), node, lease->value).contains(resource);
@@ -368,4 +362,4 @@ onset onset_finder::of(const outages::availability& before) {
   return {.why = of_stop(before.resource, before.node), .is_own_fault = false};
 }
 
-} // namespace troupe::cluster::outage_rules
+} // namespace troupe::cluster::outage_rules::level12

@@ -2,13 +2,11 @@
 // outages are dated by that. Whether nodes have stopped their resources meanwhile shows only when they join again.
 #pragma once
 
-#include "actors/cluster/state.hpp"
+#include "actors/cluster/outages/onset.hpp"
 
-namespace troupe::cluster::outage_rules {
+namespace troupe::cluster::outage_rules::level12 {
 
-// Longer is taken for a wrong clock.
-inline constexpr outages::span longest_age = std::chrono::days{365};
-
+void note_quorum_gap(transaction& t, const command::quorum_regained& c);
 // Before the effect of an accepted command: keeps the last contact that a join reports.
 void note_absence(transaction& t, const command::command& c);
 
@@ -38,15 +36,12 @@ struct past_moment {
 [[nodiscard]] log_index last_word_of(const state& s, const node_name& node);
 // The same, with its reports about instances. This scans all holders.
 [[nodiscard]] log_index last_report_of(const state& s, const node_name& node);
-// Without quorum for so long, a node stops its resources.
-[[nodiscard]] outages::span time_to_stop(const state& s);
 
 // The dates of a gap after which most voters had to join again, if `node` has neither joined nor reported since.
 [[nodiscard]] std::optional<outages::absence> unheard_since_gap(const state& s, const node_name& node);
 // It has ended within `boot-grace`, so nodes may still be booting.
 [[nodiscard]] bool is_recent(const state& s, const outages::absence& gap);
 
-// Either of two voters is half of them. For more voters the log does not show how they were split.
-bool stops_without_quorum(const state& s, const resource_name& resource);
+[[nodiscard]] bool stops_without_quorum(const state& s);
 
-} // namespace troupe::cluster::outage_rules
+} // namespace troupe::cluster::outage_rules::level12

@@ -1,0 +1,92 @@
+// What the ledger tells the log about this node's times without quorum, and the file that keeps their begin across a
+// restart (contact_gap.hpp). A disk error costs only the accuracy of an outage record, so nothing is retried.
+#include "actors/cluster/calendars.hpp"
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/ledger/ledger_parts.hpp"
+#include "actors/cluster/outages/onset.hpp"
+#include "actors/consensus/options.hpp"
+#include "messages/config/node_kinds.hpp"
+
+namespace troupe::cluster::ledger_parts {
+
+static constexpr const char* mark_file = "no-quorum-since"; // milliseconds since 1970, in 8 bytes
+
+void read_mark(ledger_actor* self) {
+  self->state.env->disk.submit({env::read_all{mark_file}}, env::reply_as<mark_answered>(self, true));
+}
+
+void on_mark(ledger_actor* self, const mark_answered& answer) {
+  auto& state = self->state;
+  state.mark.is_busy = false;
+  const auto* read = answer.is_read ? std::get_if<env::disk_answer>(&answer.outcome) : nullptr;
+  if (read == nullptr || !read->found.at(0)) return;
+  const auto& bytes = read->results.at(0);
+  state.mark.saved = stamp{stamp::duration{bytes.size() == 8 ? get_le<std::uint64_t>(bytes, 0) : 0}};
+  if (span(*state.mark.saved, state.env->calendar.now()) < outage_rules::longest_age)
+    state.gap.restore(*state.mark.saved);
+}
+
+std::optional<instant> keep_mark(ledger_actor* self) {
+  auto& state = self->state;
+  const auto now = env::now_of(self);
+  const auto grace = state.content.config().value.tolerate;
+  if (const auto wanted = state.gap.mark(now, grace); !state.mark.is_busy && wanted != state.mark.saved) {
+    env::disk_request request{env::remove_file{mark_file}, env::sync_folder{}};
+    if (wanted) {
+      byte_buffer bytes;
+      put_le(bytes, static_cast<std::uint64_t>(wanted->time_since_epoch().count()));
+      request = {env::write_at{mark_file, 0, std::move(bytes)}, env::sync_file{mark_file}, env::sync_folder{}};
+    }
+    state.mark.is_busy = true;
+    state.mark.saved = wanted;
+    state.env->disk.submit(std::move(request), env::reply_as<mark_answered>(self, false));
+  }
+  const auto next = state.gap.mark_changes_at(grace);
+  return next > now ? std::optional(next) : std::nullopt;
+}
+
+void add_last_contact(ledger_actor* self, command::body& what) {
+  auto& state = self->state;
+  auto* joins = std::get_if<command::node_joined>(&what);
+  auto* report = std::get_if<command::report>(&what);
+  if (joins == nullptr && (report == nullptr || report->confirms == log_index{})) return;
+  const auto& s = state.content;
+  const bool had_no_log =
+      config::is_light(s.config().value, state.set.self) || state.env->disk.last_written() == stamp{};
+  const auto contact = state.gap.last_contact(env::now_of(self), had_no_log);
+  state.mark.has_sent = true;
+  (joins != nullptr ? joins->last_contact : report->last_contact) = contact;
+  // The services of a daemon that has announced its exit go on.
+  if (joins != nullptr && contact != stamp{} && state.gap.follows_sudden_end() && acting_session(s, state.set.self))
+    joins->ended_by =
+        contact + std::chrono::ceil<stamp::duration>(consensus::longest_idle_pause) + outage_rules::tolerate_of(s);
+}
+
+void note_gap_reports(ledger_actor* self, const command::command& accepted) {
+  auto& state = self->state;
+  const auto* report = std::get_if<command::report>(&accepted.what);
+  const bool tells =
+      report != nullptr ? report->confirms != log_index{} : std::holds_alternative<command::node_joined>(accepted.what);
+  if (tells && accepted.from.by.node == state.set.self && std::exchange(state.mark.has_sent, false) &&
+      state.content.has(feature::outage_ranges))
+    state.gap.note_reported();
+}
+
+command::quorum_regained quorum_gap_of(ledger_actor* self) {
+  auto& state = self->state;
+  const auto& s = state.content;
+  auto gap = state.gap.as_command(env::now_of(self));
+  // If the log has this node's departure, the others had quorum for some of that time: at least until the last command.
+  // An idle log may have had none for hours. The other nodes then tell when they lost quorum.
+  if (const auto* own = member_of(s, state.set.self); own == nullptr || !is_trusted(*own)) {
+    const auto counted = span(s.now(), time_now(self));
+    const auto by_date = span(date_of(s, s.now()), state.env->calendar.now());
+    gap.missing = std::min(gap.missing, std::max(counted, by_date));
+    if (!s.has(feature::outage_ranges)) gap.missing = std::min<stamp::duration>(gap.missing, std::chrono::seconds{30});
+    gap.uncounted = std::max(gap.missing - counted, stamp::duration{});
+    gap.is_estimated = gap.was_away = true;
+  }
+  return gap.missing > outage_rules::longest_age ? command::quorum_regained{.is_estimated = true} : gap;
+}
+
+} // namespace troupe::cluster::ledger_parts
