@@ -5,9 +5,11 @@ The programs of the build stand in for Troupe's packages, which first_cluster.py
 installs Debian in build-other/machine-haproxy.
 """
 import contextlib
+import itertools
 import json
 import re
 import subprocess
+import time
 
 import pytest
 
@@ -128,3 +130,58 @@ def test_the_page_can_be_followed(machines):
         await_health([holder, other])
         client.expect_only(holder)
     assert client.process.poll() is None
+
+
+FAST_LOOP = "while sleep 0.05; do curl -sfm 0.25 -o /dev/null http://10.0.0.200/ && date +%s.%N; done"
+LEAST_GAP = 0.3  # seconds between two answers of that loop
+
+
+def test_the_availability_report_agrees_with_the_client(machines):
+    n1, n2, third = machines
+    page_client, holder, other = set_up(n1, n2, third)
+    page_client.await_node(holder)
+    page_client.process.terminate()
+    await_health([n1, n2])
+    client = Client(third, FAST_LOOP)
+    tolerate = float(re.search(r'tolerate = "(\d+)s"', n1.run("troupe config").stdout + 'tolerate = "2s"')[1])
+
+    def totals():
+        seen = len(client.answers())
+        wait("the client gets answers", lambda: len(client.answers()) >= seen + 2 * STEADY_ANSWERS, n1)
+        times = map(float, client.answers())
+        (line,) = json.loads(n1.run("troupe history --availability --json").stdout)["services"]
+        return (sum(b - a for a, b in itertools.pairwise(times) if b - a > LEAST_GAP),
+                line["unplanned_ms"] / 1000, line["planned_ms"] / 1000)
+
+    @contextlib.contextmanager
+    def compared(what, detection):
+        before = totals()
+        yield
+        await_health([n1, n2])
+        seen, unplanned, planned = (now - then for now, then in zip(totals(), before, strict=True))
+        print(f"{what}: the client saw {seen:.1f} s, and the report has {unplanned:.1f} s", flush=True)
+        assert planned == 0 and seen > 0 and abs(unplanned - seen) <= detection + 1, (
+            n1.run("troupe history --outages -v").stdout)
+
+    stop, start = step(5)
+    with compared("HAProxy stops on the holder", 2):
+        type_at(holder, stop)
+        wait("the address moves", lambda: re.search(rf"vip .*{other.name}", n1.run("troupe address list").stdout), n1)
+        type_at(holder, start)
+    with compared("HAProxy stops on both nodes", 2):
+        for command in stop, start:
+            for node in holder, other:
+                type_at(node, command)
+            time.sleep(15)  # the outage itself, and then the recovery
+    for _ in range(2):
+        holder, other = (n1, n2) if re.search(r"vip .*\bn1\b", n1.run("troupe address list").stdout) else (n2, n1)
+        with compared(f"{holder.name} crashes", tolerate):
+            holder.power_off()
+            wait("the peer serves", lambda o=other: re.search(rf"vip +{o.name}", o.run("troupe status").stdout), other)
+            holder.power_on()
+    with compared("a power cut", 10):
+        for node in n1, n2:
+            node.power_off()
+        time.sleep(20)  # the outage itself
+        for node in n1, n2:
+            node.power_on()

@@ -31,7 +31,8 @@ CHANGES = [("standby", ["n3"], "standby"), ("unstandby", ["n3"], "standby"),
            ("stop", ["db"], "start"), ("start", ["db"], "start"), ("restart", ["db"], "start"),
            ("switchover", ["db"], "move"), ("move", ["db", "n2"], "move"), ("unmove", ["db"], "move"),
            ("ban", ["db", "n3"], "move"), ("unban", ["db"], "move"), ("cleanup", [], "cleanup")]
-QUERIES = ["/v1/status", "/v1/history", "/v1/outages", "/v1/why/db", "/v1/wait", "/v1/operations/1", "/v1/results/1",
+QUERIES = ["/v1/status", "/v1/history", "/v1/outages", "/v1/availability", "/v1/why/db",
+           "/v1/wait", "/v1/operations/1", "/v1/results/1",
            "/v1/resources", "/v1/resources/db", "/v1/openapi.json"]
 
 
@@ -126,6 +127,9 @@ def test_each_command_needs_its_right_and_the_history_names_the_token(c, api):
     assert first["request_denied"]["user"].startswith("@no-standby (token ")
     outages = api.call("/v1/outages?name=db&since=1h").json
     assert outages and outages == n1.troupe("history", "--outages", "--json").json
+    (line,) = api.call("/v1/availability?name=db&since=1h").json["services"]
+    assert (line["name"], line["outages"], line["unplanned_ms"]) == ("db", len(outages), 0)
+    assert api.call("/v1/availability?name=n1").status == 404
 
 
 def holder_of_db(node):

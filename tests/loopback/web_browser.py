@@ -84,6 +84,10 @@ def test_a_failover_is_seen(c, page):
         where = page.run("return document.querySelector('.map a[href=\"#/service/db\"]').getAttribute('aria-label')")
         assert where in ("db on n1: running", "db on n3: running"), where
         look(page, address, "lost")
+        page.open(f"{address}#/outages")
+        page.see("AVAILABILITY", "unplanned")
+        assert page.run("return document.querySelectorAll('[data-key=db] .days li').length") == 31
+        assert page.run("return document.querySelectorAll('[data-key=db] .days .unplanned').length") > 0
         for turn in range(30):  # faster than the server notices that a page is left
             page.open(f"{address}#/service/s{turn}")
         page.open(f"{address}#/service/db")

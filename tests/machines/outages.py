@@ -60,6 +60,12 @@ def test_a_failover_has_one_account(make_lab):
     metrics = subprocess.check_output([BIN / "troupe-metrics", "--once", "--socket", c["n2"].control], text=True)
     [line] = [each for each in metrics.splitlines() if "downtime_seconds_total{" in each and '"false"' in each]
     assert float(line.split()[-1]) == pytest.approx(outage["downtime_ms"] / 1000)
+    report = c["n2"].troupe("history", "--availability", "--json").json
+    (line,) = report["services"]
+    assert_documented("history --availability", report)
+    assert_documented("availability.services", line)
+    assert (line["unplanned_ms"], line["outages"], line["planned_ms"]) == (outage["downtime_ms"], 1, 0)
+    assert "not covered before" in c["n2"].order("history", "--availability", "db", "--since", "30d").out
     c.wait("n1 is announced", lambda: "node-joined" in alerts(c))
     assert sorted(alerts(c)) == ["fenced", "node-joined", "node-lost 1 began", "problem-cleared 1 ended"]
 

@@ -112,9 +112,9 @@ def test_the_stand_in_is_named_while_the_voter_is_dead(start):
         c.wait("the role URL names the stand-in", lambda: fetch() == 200)
     status = n2.troupe("status")
     assert status.status == 1 and re.search(r"(?m)^  vip +n2 +running \(stand-in\)$", status.out), status
-    assert kinds(n2) - {"peers-unreachable"} == {"quorum-needs-peer", "address-stand-in"}
+    assert kinds(n2) - {"peers-unreachable"} == {"pair-peer-down", "address-stand-in"}
     assert "vip runs on n2 as a stand-in" in n2.troupe("why", "vip").out
-    c.wait("the alert names the exception", lambda: "need no quorum: vip" in alerts.read_text())
+    c.wait("the alert names the stand-in", lambda: "n1 is down or cut off; n2 serves vip" in alerts.read_text())
 
     n1.machine.boot()
     await_holder(c, "n1")
@@ -127,7 +127,7 @@ def test_a_peer_behind_a_firewall_is_shown_as_serving(start):
     alerts = record_alerts(c)
     firewall(n2, "-A")
     c.wait("n1 sees that n2 serves", lambda: n1.findings("address-on-lost-node", node="n2"))
-    c.wait("n2 has lost quorum", lambda: n2.findings("quorum-needs-peer"))
+    c.wait("n2 has lost quorum", lambda: n2.findings("pair-peer-down"))
     assert listed(n1) == listed(n2) == [("n2", False)]
     for text in (n1.troupe("status").out, n1.troupe("why", "vip").out, n1.troupe("why", "n2").out,
                  n1.troupe("plan").out):
@@ -149,7 +149,7 @@ def test_a_peer_behind_a_firewall_is_shown_as_serving(start):
 def test_the_failed_rule_is_named_if_nobody_is_fit(start):
     c, n1, n2 = start("n2", "--check-command", "/usr/bin/test ! -e /run/unhealthy", "--set", "track.required=true")
     n1.machine.crash()
-    c.wait("n2 has lost quorum", lambda: n2.findings("quorum-needs-peer"))
+    c.wait("n2 has lost quorum", lambda: n2.findings("pair-peer-down"))
     n2.machine.path("/run/unhealthy").touch()
     found, = c.wait("n2 says why", lambda: n2.findings("address-not-served", name="track-failed"))
     assert "/usr/bin/test" in found["cause"]

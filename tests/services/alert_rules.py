@@ -5,6 +5,7 @@ from .downtime import Record
 from .recipient import Message
 
 OVERDUE_MS = 30_000
+BRIEF_MS = 1000
 LOCAL = ("quorum-lost", "quorum-regained")  # each node sends its own
 
 # For each fault, the events that end it and the fields in which both agree.
@@ -67,7 +68,8 @@ def out_of_order(messages: list[Message]) -> list[str]:
 def misreported_outages(messages: list[Message], records: list[Record]) -> list[str]:
     known = {str(o["id"]) for o in records}
     problems = [f"no such outage is recorded: {m}" for m in messages if m.outage and m.outage not in known]
-    problems += [f"not critical: {m}" for m in messages if m.outage and m.severity != "critical"]
+    problems += [f"not critical: {m}" for m in messages if m.outage and m.severity != "critical"
+                 and m.event != "warning-cleared"]
     for o in records:
         states = "".join(f"{m.outage_state} " for m in messages if m.outage == str(o["id"]))
         overdue = "(overdue )?" if o["downtime_ms"] >= OVERDUE_MS else ""
@@ -75,6 +77,8 @@ def misreported_outages(messages: list[Message], records: list[Record]) -> list[
             expected = "(overdue ended )?" if overdue else ""
         else:  # each failure of a crash loop may begin it again
             expected = f"(began {overdue}ended ){{1,{1 + o['relapses']}}}"
+            if o["relapses"] or o["downtime_ms"] <= BRIEF_MS:
+                expected = f"ended |(ended )?{expected}"
         if not re.fullmatch(expected, states):
             problems.append(f"outage {o['id']} ({o['text']}) has sent: {states.strip() or 'nothing'}")
     return problems
