@@ -72,7 +72,7 @@ std::optional<command::report> reporter::next(const node_view& view, instant now
   collects_until_.reset();
   if (view.session() > session_) begin_session(view.session());
   if (retry_at_ && now >= *retry_at_) retry_at_.reset(); // also while nothing may be said, or its alarm rings for ever
-  if (view.session() != session_ || view.here() != standing::active || in_flight_ || lost_its_way())
+  if (view.session() != session_ || view.here() != standing::active || in_flight_ || lost_its_way(session_))
     return {};
   if (retry_at_) return {};
   if (resume_at_ && view.index() < *resume_at_) return {};

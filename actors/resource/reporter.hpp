@@ -41,7 +41,7 @@ public:
   void not_taken(session_id of, instant now); // it never left this node
   [[nodiscard]] std::optional<instant> next_deadline() const { return retry_at_ ? retry_at_ : collects_until_; }
   // Reports are refused for reasons that more of them do not mend.
-  [[nodiscard]] bool lost_its_way() const { return refused_ > max_refused_in_a_row; }
+  [[nodiscard]] bool lost_its_way(session_id in) const { return in == session_ && refused_ > max_refused_in_a_row; }
   [[nodiscard]] refusal last_refusal() const { return why_; }
   [[nodiscard]] bool idle() const { return waiting_.empty() && !in_flight_; }
 

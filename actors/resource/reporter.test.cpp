@@ -114,7 +114,7 @@ TEST_CASE("refused for a number: it goes on from what the state says") {
   d.look();
   CHECK(d.next() == "2, probed not-held 7");
   CHECK(d.arrives() == refusal::none);
-  CHECK_FALSE(d.core.lost_its_way());
+  CHECK_FALSE(d.core.lost_its_way(d.view.session()));
 }
 
 TEST_CASE("refused for a closed act: that one is left out") {
@@ -176,11 +176,12 @@ TEST_CASE("refused again and again: it has lost its way") {
   desk d;
   d.add(probe("db"));
   for (unsigned i = 0; i <= max_refused_in_a_row; ++i) {
-    CHECK_FALSE(d.core.lost_its_way());
+    CHECK_FALSE(d.core.lost_its_way(d.view.session()));
     REQUIRE(d.next() != "");
     d.core.answered(d.sent->session, {d.s.s.index(), refusal::too_large});
   }
-  CHECK(d.core.lost_its_way());
+  CHECK(d.core.lost_its_way(d.view.session()));
+  CHECK_FALSE(d.core.lost_its_way({})); // the executor has closed the session, and must not do so again
   CHECK(d.next() == "");
 }
 

@@ -31,6 +31,7 @@ void result_reporter::take(const cluster::delta& news) {
       follow(t->now ? &t->now->value : nullptr);
   }
   index_ = news.at;
+  if (std::exchange(awaits_log_, false)) retry_at_.reset(); // quorum is back, and old results would move addresses
 }
 
 void result_reporter::session_is(session_id session) {
@@ -59,6 +60,7 @@ void result_reporter::answered(std::optional<outcome> answer, instant now) {
     pause_ = min_report_pause;
     return;
   }
+  awaits_log_ = !answer;
   retry_at_ = now + pause_;
   pause_ = next_backoff(pause_, max_report_pause);
 }

@@ -46,7 +46,8 @@ private:
   address::tracking_results logged_;
 
   bool waiting_ = false;
-  log_index lands_at_{}; // the last command is in the state from here on
+  bool awaits_log_ = false; // the last command never reached it
+  log_index lands_at_{};    // the last command is in the state from here on
   std::optional<instant> retry_at_;
   duration pause_ = min_report_pause;
 };

@@ -66,4 +66,13 @@ TEST_CASE("a tracking report that was not taken is repeated with growing pauses"
   }
 }
 
+TEST_CASE("a tracking report that was not taken is repeated as soon as the log goes on") {
+  bench b;
+  REQUIRE(b.has_report());
+  b.reporter.answered(std::nullopt, b.now);
+  REQUIRE(b.log.join("n2") == refusal::none);
+  b.follow();
+  CHECK(b.has_report());
+}
+
 } // namespace troupe::tracking::reporter_test
