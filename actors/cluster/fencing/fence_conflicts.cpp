@@ -95,7 +95,11 @@ std::optional<fence_obstacle> quorum_obstacle(const state& s, const command::fen
       staying.push_back(node);
   }
   if (is_majority(s, staying)) return std::nullopt;
-  return found || !time ? found : rebooting_voter(s, *time);
+  if (found || !time) return found;
+  for (const auto& other : others)
+    if (other.target != wanted.target && has_vote(s, other.target) && !acting_session(s, other.target))
+      return fence_obstacle{cause::other_fencing, other.target};
+  return rebooting_voter(s, *time);
 }
 
 // A lost voter may be alive. If an attempt in progress is about to end quorum, only that voter's return can restore it.

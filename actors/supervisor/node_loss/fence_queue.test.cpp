@@ -118,6 +118,19 @@ TEST_CASE("serial fencing: a voter that does not return") {
   }
 }
 
+TEST_CASE("serial fencing: a voter that was lost long ago is waited for while it is being rebooted") {
+  three_busy c;
+  c.s.lose("n2");
+  c.tick_after(config::default_boot_grace + 1s);
+  REQUIRE(c.s.attempt("n2", "n3") == refusal::none);
+  c.fail_stop("n1");
+  CHECK(c.look() == "");
+  c.s.prove("n2", "n3");
+  CHECK(c.look() == "");
+  c.tick_after(config::default_boot_grace);
+  CHECK(c.look() == "n1 by n3 level 1; ");
+}
+
 TEST_CASE("serial fencing: a suspected voter is waited for like a lost one") {
   three_busy c;
   c.fail_stop("n1");
