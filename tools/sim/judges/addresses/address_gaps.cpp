@@ -96,7 +96,8 @@ public:
     if (event.kind != truth_kind::service_stopped) return;
     const auto node = name_of(event.machine);
     const auto was = pinned_.extract({event.slice, node});
-    if (!was || !was.mapped().is_known || event.cause == truth_cause::power_off) return;
+    const bool is_from_outside = event.cause == truth_cause::power_off || event.cause == truth_cause::address_removed;
+    if (!was || !was.mapped().is_known || is_from_outside) return;
     if (event.cause != truth_cause::gate_closed && may_remove_.contains(node)) return;
     report(event.at, "I9",
            fmt::format("the address {} is in maintenance, and has a gap on {}", event.slice, node.text));

@@ -71,7 +71,8 @@ public:
     if (really_runs(w.what) != was_down) return;
     if (was_down) return void(w.gaps.back().ended = e.at);
     if (w.gaps.empty()) w.before_gaps = range_of(e.slice);
-    w.gaps.push_back({e.at, name_of(e.machine), e.cause, is_migrating(e.slice), hidden_until(w)});
+    w.gaps.push_back(
+        {e.at, name_of(e.machine), e.cause, is_migrating(e.slice), hidden_until(w), monitored_within(w.what)});
   }
 
   void logged(const log_line& line) override {
@@ -82,9 +83,8 @@ public:
     if (line.signal.kind == env::log_kind::joined && rejoining_.erase(node) > 0) reports_from_[node] = line.at + 1s;
     if (line.signal.kind != env::log_kind::became_leader) return;
     leader_ = node;
-    const auto stop = clock_stops_.find(node);
-    if (stop != clock_stops_.end() && line.at <= stop->second.until + 3 * world_.config().tolerate)
-      stop->second.of_leader = true;
+    for (auto& [of, stop] : clock_stops_)
+      if (of == node && line.at <= stop.until + 3 * world_.config().tolerate) stop.of_leader = true;
   }
 
   void struck(instant at, const fault& f) override {
@@ -92,7 +92,7 @@ public:
     const auto* paused = std::get_if<faults::pause>(&f.what);
     if (paused != nullptr) resumed_at_[paused->node] = std::max(resumed_at_[paused->node], at + f.lasts);
     if (paused == nullptr || !paused->clock_stops) return;
-    clock_stops_[paused->node] = {at, at + f.lasts, paused->node == leader_};
+    clock_stops_.emplace(paused->node, clock_stop{at, at + f.lasts, paused->node == leader_});
   }
 
   void each_second(instant at) override {
@@ -115,8 +115,9 @@ private:
     instant began;
     node_name node;
     truth_cause cause{};
-    bool in_migration = false; // the simulated instance is on neither node for a while
-    instant hidden_until{};    // by an instance that has died before, and counts as serving until its monitor is due
+    bool in_migration = false;   // the simulated instance is on neither node for a while
+    instant hidden_until{};      // by an instance that has died before, and counts as serving until its monitor is due
+    duration monitored_within{}; // by the configuration at its begin
     std::optional<instant> ended{};
     std::optional<instant> migration_ended{};
     bool was_noticed = false; // the log has a failed monitor
@@ -139,6 +140,11 @@ private:
     bool was_certain = false;
     std::map<node_name, instant> silent_ends{};
   };
+
+  [[nodiscard]] duration monitored_within(const service& s) const {
+    const auto* r = world_.log().resource(s.resource);
+    return r != nullptr ? time_to_notice(*r).value_or(duration::max()) : duration{};
+  }
 
   [[nodiscard]] instant hidden_until(const watch& w) const {
     const auto* r = world_.log().resource(w.what.resource);
@@ -311,8 +317,7 @@ private:
     const bool was_disturbed = !world_.health().machine_ok(g.node, g.began) || world_.member_disturbed_at() >= g.began;
     if (!is_silent(g.cause)) return std::max(std::min(g.hidden_until, *g.ended) - g.began, {});
     if (g.was_noticed && !was_disturbed) return {};
-    const auto length = *g.ended - g.began;
-    return std::min(length, time_to_notice(*world_.log().resource(s.resource)).value_or(length));
+    return std::min(*g.ended - g.began, std::max(g.monitored_within, monitored_within(s)));
   }
 
   // The second one. A live migration is no outage until it has failed.
@@ -363,7 +368,7 @@ private:
 
   // A late report can still correct a record, so the sums are reset only after a calm minute.
   void judge_doubt(instant at, watch& w) {
-    if (!w.was_certain) return;
+    if (!w.was_certain || world_.log().level() == oldest_level) return; // its records have no range
     const auto now = range_of(w.what.resource);
     if (w.doubts) {
       const auto& d = *w.doubts;
@@ -387,7 +392,7 @@ private:
   std::vector<std::pair<instant, duration>> hangs_; // of agents: the end and the length
   instant clocks_disagreed_at_{};
   node_name leader_;
-  std::map<node_name, clock_stop> clock_stops_; // the latest of each node
+  std::multimap<node_name, clock_stop> clock_stops_;
   std::map<node_name, instant> reports_from_, resumed_at_;
   std::set<node_name> rejoining_; // they have stopped their resources on their own
   instant last_command_at_{};
