@@ -36,12 +36,13 @@ std::vector<finding> own_faults(const cluster::state& s, const node_name& self, 
 std::string pair_loss_text(const node_name& self, const address::local_status& status,
                            const std::vector<resource_name>& pair_addresses) {
   if (status.peer.empty()) return {};
-  std::vector<resource_name> served, others;
-  for (const auto& each : pair_addresses)
-    (status.addresses.contains(each) && status.addresses.at(each).is_active ? served : others).push_back(each);
+  // The others may follow within a second. If they do not, a finding says why.
+  auto served = pair_addresses;
+  std::erase_if(served, [&](const resource_name& each) {
+    return !status.addresses.contains(each) || !status.addresses.at(each).is_active;
+  });
   auto out = fmt::format("{0} cannot reach {1}. {1} is down or cut off", self.text, status.peer.text);
   if (!served.empty()) out += fmt::format("; {} serves {}", self.text, join_names(served));
-  if (!others.empty()) out += fmt::format("; {} does not serve {} at present", self.text, join_names(others));
   return out + fmt::format(". Changes and other failovers need {}, which has the only vote.", status.peer.text);
 }
 

@@ -34,15 +34,14 @@ public:
     const auto since = std::max(last_contact, *ended_);
     const bool was_stable = since - *ended_ > stable_after;
     if (was_stable || is_reported_) {
-      is_reported_ = false;
       began_ = date - std::chrono::floor<stamp::duration>(now - since);
       is_from_disk_ = false;
     }
-    if (was_stable || is_logged_) {
+    if (was_stable || is_logged_ || is_reported_) {
       leaderless_since_ = since;
       before_start_.reset();
     }
-    is_logged_ = false;
+    is_logged_ = is_reported_ = false;
     ended_.reset();
   }
 

@@ -76,15 +76,23 @@ command::quorum_regained quorum_gap_of(ledger_actor* self) {
   auto& state = self->state;
   const auto& s = state.content;
   auto gap = state.gap.as_command(env::now_of(self));
+  // The dates may just have been corrected by the time for which cluster time stood still (ledger_calendars.cpp).
+  const auto* clock = s.find(steady_clock_key{});
+  const auto step = clock != nullptr && clock->version == s.index() ? clock->value.last_step : stamp::duration{};
   // If the log has this node's departure, the others had quorum for some of that time: at least until the last command.
   // An idle log may have had none for hours. The other nodes then tell when they lost quorum.
   if (const auto* own = member_of(s, state.set.self); own == nullptr || !is_trusted(*own)) {
     const auto counted = span(s.now(), time_now(self));
-    const auto by_date = span(date_of(s, s.now()), state.env->calendar.now());
+    const auto by_date = span(date_of(s, s.now()), state.env->calendar.now()) + step;
     gap.missing = std::min(gap.missing, std::max(counted, by_date));
     if (!s.has(feature::outage_ranges)) gap.missing = std::min<stamp::duration>(gap.missing, std::chrono::seconds{30});
     gap.uncounted = std::max(gap.missing - counted, stamp::duration{});
     gap.is_estimated = gap.was_away = true;
+  }
+  // The others may have gone on after this node's last write. Cluster time lacks only what it is behind the date.
+  if (gap.is_estimated && clock != nullptr) {
+    const auto behind = span(date_of(s, time_now(self)), state.env->calendar.now()) + step;
+    gap.uncounted = std::clamp(behind, stamp::duration{}, gap.uncounted);
   }
   return gap.missing > outage_rules::longest_age ? command::quorum_regained{.is_estimated = true} : gap;
 }

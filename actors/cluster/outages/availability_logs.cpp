@@ -234,8 +234,11 @@ std::vector<outages::availability_line> availability_report(const state& s, cons
   for (const auto& [subject, current] : is_current) {
     if (!subjects.empty() && !std::ranges::contains(subjects, subject)) continue;
     const auto* stored = s.find(availability_log_key{subject});
+    // A name that has left the configuration is not stopped on request.
+    const bool has_ended = !current && stored->value.stopped_since != stamp{};
+    const auto end = has_ended ? std::min(until, std::max(since, stored->value.stopped_since)) : until;
     auto line = stored != nullptr
-                    ? logs_detail::line_of(logs_detail::up_to_now(s, stored->value, now), since, until, today)
+                    ? logs_detail::line_of(logs_detail::up_to_now(s, stored->value, now), since, end, today)
                     : outages::availability_line{subject, until, until};
     if (current || line.counted() > outages::span{}) out.push_back(std::move(line));
   }

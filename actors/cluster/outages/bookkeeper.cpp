@@ -135,11 +135,11 @@ void bookkeeper::enter(outages::availability& a, const onset& first, const outag
   ++o.down;
   o.changed = date_in(o, now_);
   describe(o, first, past);
-  if (std::exchange(a.outage, o.id) != o.id) {
+  const auto listed = std::ranges::find(o.resources, a.resource, &outages::affected_resource::resource);
+  if (std::exchange(a.outage, o.id) != o.id && listed == o.resources.end()) {
     ++o.affected;
     ++(o.is_planned() ? a.planned : a.unplanned).count;
   }
-  const auto listed = std::ranges::find(o.resources, a.resource, &outages::affected_resource::resource);
   if (listed != o.resources.end() && listed->is == service_state::unwanted && o.given_up > 0) --o.given_up;
   if (listed != o.resources.end())
     *listed = {a.resource, listed->from};

@@ -28,7 +28,11 @@ outages::cause evidence::fault(cause_kind kind, const resource_name& resource, c
 std::optional<onset> evidence::of_node(const node_name& node) const {
   if (const auto* c = std::get_if<command::node_lost>(&c_.what); c != nullptr && c->node == node) {
     const bool only_daemon = c_.from.why == reason::daemon_away;
-    const auto silence = std::clamp(c->silence, outages::span{}, longest_age);
+    auto silence = std::clamp(c->silence, outages::span{}, longest_age);
+    // The winner of an even split may have been a follower, which hears only from its leader.
+    const auto* absent = s_.find(absence_key{node});
+    if (absent != nullptr && !absent->value.is_estimated && c_.from.why == reason::result)
+      silence = std::min(silence, span(absent->value.from, steady_time(s_, s_.now())));
     return onset{.why = {only_daemon ? cause_kind::daemon_lost : cause_kind::node_lost, node},
                  .age = silence,
                  .doubt = only_daemon ? uncertainty::served_until_fenced : uncertainty::not_fenced,
@@ -116,9 +120,9 @@ std::optional<onset> evidence::about(const resource_name& resource, const node_n
   return served_in(c_.what) == nullptr ? of_lease(resource, node) : std::nullopt;
 }
 
-// A track with a weight is downtime only now that it moves the address. One that failed long ago is a preference.
+// A track with a weight is downtime only now that it moves the address. It may be a mere preference, so that time is
+// not certain.
 onset evidence::of_stop(const command::act& stop) const {
-  constexpr std::chrono::minutes recently{1};
   onset out{.why = stop.why.value_or(outages::cause{cause_kind::placement}), .is_own_fault = false};
   const auto* configured = configured_definition(s_, stop.at.resource);
   if (out.why.kind != cause_kind::address_unfit || out.why.resource != stop.at.resource || configured == nullptr)
@@ -127,9 +131,8 @@ onset evidence::of_stop(const command::act& stop) const {
     const auto* found = result_of(s_, stop.at.node, c.id);
     if (found == nullptr || found->is != address::verdict::failed || found->spells.empty()) continue;
     const auto& spell = found->spells.back();
-    if (spell.passed_at == stamp{} || age_of(spell.failed_at) > recently + c.track.fall * c.track.interval) continue;
+    if (spell.passed_at == stamp{}) continue;
     out.age = std::max(out.age, age_of(spell.passed_at));
-    out.certain_for = std::max(*out.certain_for, age_of(spell.failed_at));
     out.is_own_fault = true;
   }
   return out;
@@ -185,6 +188,7 @@ std::vector<onset> evidence::of_conditions(const outages::availability& a, const
       const bool has_passed = spell.passed_at != stamp{};
       const onset first{.why = fault(cause_kind::address_unfit, a.resource, node, found->cause),
                         .age = age_of(has_passed ? spell.passed_at : spell.failed_at),
+                        .doubt = has_passed ? uncertainty::none : uncertainty::estimated_begin,
                         .certain_for = age_of(spell.failed_at),
                         .back_for = lasts ? std::nullopt : std::optional(age_of(spell.recovered_at))};
       out.push_back(first);

@@ -114,6 +114,8 @@ private:
     const auto* failed = why_.resource != a_.resource ? s_.find(availability_key{why_.resource}) : nullptr;
     const auto* o = failed != nullptr ? book_.find(failed->value.outage) : nullptr;
     if (!is_failure(o)) o = book_.find(a_.outage);
+    // What the survivor of a pair reports of itself is no relapse of its peer's fault.
+    if (o != nullptr && first_.back_for && o->why.node != why_.node) return nullptr;
     return is_failure(o) && s_.now() <= o->active_at + relapse_within ? o : nullptr;
   }
 

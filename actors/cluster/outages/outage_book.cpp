@@ -28,14 +28,17 @@ void follow_clock(transaction& t, const command::command& c) {
   auto clock = stored != nullptr ? stored->value : outages::steady_clock{.ahead = ahead};
   if (ahead != clock.ahead) {
     const auto step = std::max(ahead - std::exchange(clock.ahead, ahead), {});
-    clock.last_step = std::max(step - std::exchange(clock.credit, {}), {});
-    if (clock.last_step > longest_age || !relies_on_dates(s)) clock.last_step = {};
-    clock.skipped += clock.last_step;
+    clock.last_step = step <= longest_age ? step : outages::span{};
+    clock.credit = std::min(std::max(clock.credit, {}) - clock.last_step, {});
+    if (relies_on_dates(s)) clock.skipped -= std::exchange(clock.credit, {});
   }
   if (const auto* gap = std::get_if<command::quorum_regained>(&c.what)) {
     const bool follows_step = stored != nullptr && stored->version.next() == t.at();
-    clock.credit = std::max(gap->uncounted - (follows_step ? clock.last_step : outages::span{}), {});
-    clock.skipped += clock.credit;
+    const auto step = follows_step ? clock.last_step : outages::span{};
+    const auto skippable = follows_step ? std::max(-clock.credit, {}) : outages::span{};
+    // A leader that has restarted cannot measure the time, and first lets the voters' dates correct the clock.
+    clock.skipped += std::max(gap->uncounted - (step - skippable), gap->is_estimated ? skippable : outages::span{});
+    clock.credit = std::max(gap->uncounted - step, {});
     clock.last_step = {};
   }
   clock.skipped = std::min(clock.skipped, 1000 * millennium);

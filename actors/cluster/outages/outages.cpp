@@ -139,13 +139,19 @@ private:
       a.subject = std::move(subject);
     }
     std::vector<address::condition_id> passed;
-    for (const auto& c : vital_conditions(s_, a.resource)) {
+    const auto vital = vital_conditions(s_, a.resource);
+    // A track that is edited during its outage gets a new id.
+    const bool is_edited = is_unfit(a) && std::ranges::any_of(a.passed, [&](address::condition_id id) {
+                             return !std::ranges::contains(vital, id, &address_condition::id);
+                           });
+    for (const auto& c : vital) {
       const auto has_passed = [&](const auto& row) {
         const auto* found = result_of(s_, row.first.node, c.id);
         return found != nullptr && (found->is == address::verdict::holds ||
                                     (!found->spells.empty() && found->spells.back().passed_at != stamp{}));
       };
-      if (std::ranges::contains(a.passed, c.id) || std::ranges::any_of(s_.all<tracking_key>(), has_passed))
+      if (std::ranges::contains(a.passed, c.id) || (is_edited && !c.link) ||
+          std::ranges::any_of(s_.all<tracking_key>(), has_passed))
         passed.push_back(c.id);
     }
     std::ranges::sort(passed);
@@ -155,6 +161,19 @@ private:
     a.terms.clear();
     if (a.is == service_state::serving) a.is = service_state::unwanted;
     return true;
+  }
+
+  [[nodiscard]] bool is_unfit(const availability& a) const {
+    return a.is == service_state::down && book_.find(a.outage)->why.kind == outages::cause_kind::address_unfit;
+  }
+
+  [[nodiscard]] bool awaits_first_test(const availability& a, const node_name& node) const {
+    return is_unfit(a) && served_in(c_.what) == nullptr && acting_session(s_, node) &&
+           std::ranges::any_of(vital_conditions(s_, a.resource), [&](const address_condition& c) {
+             const auto* found = result_of(s_, node, c.id);
+             return c.applies_to(node) && std::ranges::contains(a.passed, c.id) &&
+                    (found == nullptr || found->is == address::verdict::unknown);
+           });
   }
 
   [[nodiscard]] std::set<node_name> serving_nodes(const availability& a) const {
@@ -169,7 +188,7 @@ private:
   // monitor.
   [[nodiscard]] bool may_begin(const availability& a, const node_name& node) const {
     if (gaps_.has(a.resource)) return true;
-    if (not_inventoried(s_, a.resource, node)) return false;
+    if (not_inventoried(s_, a.resource, node) || awaits_first_test(a, node)) return false;
     if (node == author_ || std::holds_alternative<command::suspected>(c_.what)) return true;
     if (const auto* lost = std::get_if<command::fence_proof>(&c_.what); a.is != service_state::down || lost != nullptr)
       return true;

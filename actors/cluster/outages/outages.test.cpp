@@ -108,6 +108,22 @@ TEST_CASE("outages: a resource is down from the failure of the instance that it 
   CHECK(c.of("solo").unplanned.count == 0);
 }
 
+TEST_CASE("outages: a resource stays down while the instance that it must run with is starting") {
+  auto with_proxy = shop();
+  with_proxy.resources[3].clone.emplace();
+  with_proxy.colocations.push_back({.what = "web", .what_role = {}, .with = "solo", .with_role = {}});
+  site c(with_proxy);
+  c.run("solo", "n1");
+  c.pass(1min);
+  c.crash("solo", "n1");
+  c.halt("solo", "n1");
+  REQUIRE(c.start("solo", "n1") == refusal::none);
+  c.report("n1", {command::monitored{resource_name{"app"}, 0, true, 0}});
+  c.pass(20s);
+  c.done("solo", "n1");
+  CHECK(c.of("app").unplanned == outages::totals{1, 20s});
+}
+
 TEST_CASE("outages: a stop without quorum is recorded when quorum returns") {
   site c;
   const auto lost = c.clock;
@@ -456,6 +472,47 @@ TEST_CASE("outages: a weighted track is downtime only if the address moves") {
   CHECK(c.of("vip").unplanned == outages::totals{1, 2s});
 }
 
+TEST_CASE("outages: a weighted track that moves the address long after its failure gives a range") {
+  tracked_site c(-10);
+  c.track(address::verdict::holds);
+  c.pass(1min);
+  c.track(address::verdict::failed, {{c.clock - 2s, c.clock - 1s}});
+  c.pass(5min);
+  c.stop_for({cause_kind::address_unfit, node_name{"n1"}, resource_name{"vip"}}, "vip", "n1");
+  CHECK(c.only().downtime() == 5min + 2s);
+  CHECK(c.only().least_downtime() == 0s);
+}
+
+TEST_CASE("outages: a track that has failed during maintenance is unplanned from its end on") {
+  tracked_site c(0);
+  c.track(address::verdict::holds);
+  c.request(directive_kind::maintenance, "vip");
+  c.pass(1min);
+  c.track(address::verdict::failed, {{c.clock, c.clock}});
+  c.pass(5s);
+  REQUIRE(c.operator_says(command::directive{directive_kind::maintenance, "vip", true}) == refusal::none);
+  c.pass(30s);
+  CHECK(c.of("vip").planned == outages::totals{1, 5s});
+  CHECK(c.of("vip").unplanned == outages::totals{1, 30s});
+}
+
+TEST_CASE("outages: an edit of a failed track does not end its outage") {
+  tracked_site c(0);
+  c.track(address::verdict::holds);
+  c.pass(1min);
+  c.track(address::verdict::failed, {{c.clock, c.clock}});
+  c.pass(5s);
+  auto edited = c.s.config().value;
+  std::ranges::find(edited.resources, resource_name{"vip"}, &config::resource::name)->tracks.at(0).timeout += 1s;
+  REQUIRE(c.operator_says(command::config_set{c.s.version_of(configuration_key{}), edited}) == refusal::none);
+  c.pass(1s);
+  c.track(address::verdict::failed, {{{}, c.clock}});
+  c.pass(10s);
+  c.track(address::verdict::holds);
+  c.pass(1min);
+  CHECK(c.only().downtime() == 16s);
+}
+
 TEST_CASE("outages: a stop of what was down already is not planned") {
   site c;
   c.stop("app", "n1");
@@ -522,6 +579,19 @@ TEST_CASE("outages: a move whose target is lost is not planned") {
   CHECK(c.all().back().what.why.kind == cause_kind::node_lost);
   CHECK(c.all().back().what.down == 2);
   CHECK(c.notices() == words{"began 2"});
+}
+
+TEST_CASE("outages: the dates tell a restarted leader how long all nodes were off, and that counts once") {
+  for (const auto uncounted : {0min, 10min}) {
+    site c;
+    c.crash("app", "n1");
+    c.pass(5s);
+    c.say(command::calendars{10min});
+    REQUIRE(c.say(command::quorum_regained{10min, uncounted, true}, "n2") == refusal::none);
+    c.halt("app", "n1");
+    c.run("app", "n1");
+    CHECK(c.only().downtime() == 10min + 5s);
+  }
 }
 
 TEST_CASE("outages: a clock that is set changes the length of none") {

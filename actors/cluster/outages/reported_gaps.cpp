@@ -12,13 +12,28 @@ static outages::span bounded(outages::span age) {
   return std::clamp<outages::span>(age, {}, longest_age);
 }
 
+// A node can lose its voter before it learns that the log has its start, and then reports the handover too.
+static bool is_logged_handover(const state& s, const address::served_address& told, const node_name& holder,
+                               stamp now) {
+  const auto* known = s.find(availability_key{told.resource});
+  if (known == nullptr || told.gaps.size() < 2 || told.gaps.front().why != gap_cause::peer) return false;
+  const auto ended = now - bounded(told.gaps.front().ended_ago);
+  return std::ranges::any_of(known->value.terms, [&](const outages::term& each) {
+    return each.node == holder && std::chrono::abs(each.from - ended) <= std::chrono::seconds{1};
+  });
+}
+
 reported_gaps::reported_gaps(const state& s, const command::command& c, bookkeeper& keeper)
   : s_(s)
-  , told_(served_in(c.what))
-  , keeper_(keeper) {}
+  , keeper_(keeper) {
+  if (served_in(c.what) == nullptr) return;
+  told_ = *served_in(c.what);
+  for (auto& each : told_->addresses)
+    if (is_logged_handover(s, each, told_->holder, keeper.now())) each.gaps.erase(each.gaps.begin());
+}
 
 const address::served_address* reported_gaps::find(const resource_name& resource) const {
-  if (told_ == nullptr) return nullptr;
+  if (!told_) return nullptr;
   const auto found = std::ranges::lower_bound(told_->addresses, resource, {}, &address::served_address::resource);
   return found != told_->addresses.end() && found->resource == resource ? &*found : nullptr;
 }
@@ -72,7 +87,7 @@ outages::periods reported_gaps::add_terms(outages::availability& a, const addres
 }
 
 void reported_gaps::add_service(transaction& t) {
-  if (told_ == nullptr) return;
+  if (!told_) return;
   std::map<resource_name, outages::periods> taken_back;
   for (const auto& told : told_->addresses) {
     const auto* known = s_.find(availability_key{told.resource});

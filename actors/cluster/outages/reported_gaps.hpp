@@ -24,7 +24,7 @@ private:
   outages::periods add_terms(outages::availability& a, const address::served_address& told);
 
   const state& s_;
-  const address::addresses_served* told_;
+  std::optional<address::addresses_served> told_; // without the gaps that the log has
   bookkeeper& keeper_;
 };
 

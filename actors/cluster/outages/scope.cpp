@@ -1,6 +1,8 @@
 #include "actors/cluster/outages/scope.hpp"
 
+#include "actors/cluster/addresses/address_leases.hpp"
 #include "actors/cluster/addresses/plain_pair.hpp"
+#include "actors/cluster/outages/accounts.hpp"
 #include "actors/cluster/outages/serving.hpp"
 #include "messages/config/model.hpp"
 
@@ -13,6 +15,7 @@ scope scope_of(const transaction& t, const command::command& c) {
   const auto* report = std::get_if<command::report>(&c.what);
   scope out{.wishes_changed = std::holds_alternative<command::level_set>(c.what)};
   std::set<node_name> nodes;
+  bool maintenance_changed = false;
   for (const auto& key : t.touched()) {
     if (const auto* held = std::get_if<holder_key>(&key)) out.resources[held->resource].insert(*held);
     if (const auto* m = std::get_if<member_key>(&key); m != nullptr && report == nullptr) nodes.insert(m->node);
@@ -20,7 +23,12 @@ scope scope_of(const transaction& t, const command::command& c) {
     if (std::holds_alternative<configuration_key>(key) || std::holds_alternative<ticket_key>(key) ||
         (request != nullptr && request->kind == command::directive_kind::target_role))
       out.wishes_changed = true;
+    maintenance_changed |= request != nullptr && request->kind == command::directive_kind::maintenance;
   }
+  // A track that has failed during maintenance is no longer planned, and no new result says so.
+  if (maintenance_changed || out.wishes_changed)
+    for (const auto& [key, held] : s.all<holder_key>())
+      if (is_address(s, key.resource) && is_in_outage(s, key.resource)) out.resources[key.resource].insert(key);
   if (const auto* served = served_in(c.what)) {
     nodes.insert(served->holder);
     for (const auto& each : served->addresses) out.resources.try_emplace(each.resource);

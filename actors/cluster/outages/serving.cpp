@@ -95,13 +95,15 @@ std::optional<resource_name> find_companion(const state& s, const resource_name&
   return std::nullopt;
 }
 
-// An instance that has lost its companion is stopped soon. It must not count again when the failed one is gone.
+// An instance that has lost its companion is stopped soon. It must not count again while the failed one is gone, or
+// is only starting.
 bool lacks_companion(const state& s, const holder_key& key, const outages::availability& before) {
-  const bool is_left_behind =
-      before.is == outages::service_state::down && key.node == before.node && s.version_of(key) != s.index();
-  return find_companion(s, key.resource, key.node,
-                        [&](const holder* h) { return h != nullptr ? has_failed(*h) : is_left_behind; })
-      .has_value();
+  const bool is_down_here = before.is == outages::service_state::down && key.node == before.node;
+  const auto is_missing = [&](const holder* h) {
+    if (h == nullptr) return is_down_here && s.version_of(key) != s.index();
+    return has_failed(*h) || (is_down_here && !std::holds_alternative<running>(h->now));
+  };
+  return find_companion(s, key.resource, key.node, is_missing).has_value();
 }
 
 } // namespace serving_detail

@@ -202,6 +202,31 @@ TEST_CASE("each gap on the survivor is an outage with its own cause") {
   CHECK(c.longest_downtime() == 18s);
 }
 
+TEST_CASE("a handover that the log has is not recorded again with the survivor's reboot") {
+  pair_script c;
+  c.run("vip", "n2");
+  c.clock += 30s;
+  REQUIRE(c.say(command::quorum_regained{30s, {}, true}) == refusal::none);
+  c.boot("n2", 2);
+  REQUIRE(c.serves("n2", n2, {after_gaps({{30s + 10ms, 30s - 5ms}, {24s, 12s, gap_cause::restart}})}) == refusal::none);
+  REQUIRE(c.outages().size() == 1);
+  CHECK(c.outages()[0].downtime == 12s);
+  CHECK(c.outages()[0].began == c.clock - 24s);
+  CHECK(c.outages()[0].affected == 1);
+}
+
+TEST_CASE("a gap on the survivor is no relapse of a failure on the voter") {
+  pair_script c;
+  c.run("vip", "n1");
+  c.report("n1", {command::monitored{vip, 0, false, 1, "no carrier"}});
+  c.clock += 40s;
+  c.reboot_voter(40s);
+  REQUIRE(c.serves("n2", n2, {after_gaps({{40s, 37s}, {25s, 10s, gap_cause::unfit}})}) == refusal::none);
+  REQUIRE(c.outages().size() == 2);
+  CHECK(c.outages()[1].why.node == n2);
+  CHECK(c.outages()[1].downtime == 15s);
+}
+
 TEST_CASE("an address that the voter sees on its lost peer has no outage until that ends") {
   pair_script c;
   c.run("vip", "n2");

@@ -172,7 +172,7 @@ void on_contacts(const round_of_checks& round, const consensus::contact_list& co
 
 // A failed track cannot wait for two looks either. It waits only to see whether its address moves.
 void await_failed_track(troubles_actor* self, const node::node_parts& parts) {
-  constexpr duration time_to_move = std::chrono::milliseconds{500};
+  static constexpr duration time_to_move = std::chrono::milliseconds{500};
   if (std::exchange(self->state.awaits_tracks, true)) return;
   self->request(parts.alerts, caf::infinite, alerts::await_failed_track{})
       .then(
