@@ -103,4 +103,4 @@ def test_a_holder_outlasts_the_only_voter_of_a_pair_after_the_upgrade(start):
     assert c.leader() == voter.name
     with without_a_gap(c, wire):
         voter.machine.crash()
-        c.wait("the holder has no quorum", lambda: holder.findings("pair-peer-down"))
+        c.wait("the holder has no quorum", lambda: holder.findings("quorum-needs-peer"))
