@@ -50,6 +50,7 @@ class Client:
 
     def __init__(self, machine, loop):
         self.file = machine.folder / "answers"
+        self.file.unlink(missing_ok=True)  # the loop of an earlier client may still write to it
         with self.file.open("w") as answers:
             self.process = subprocess.Popen(machine.entering(loop), stdin=subprocess.DEVNULL, stdout=answers,
                                             env=ENVIRONMENT)
