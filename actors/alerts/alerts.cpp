@@ -160,7 +160,7 @@ caf::behavior alerts(alerts_actor* self, env::environment* env, const watching::
   self->state.set = std::move(set);
   self->state.findings = attributes::finding_publisher(self->state.set.self);
   self->state.life = env->entropy.number();
-  env->disk.submit({env::read_all{own_faults_file}}, env::reply_as<own_faults_answered>(self));
+  self->state.local.file.read(self, *env);
   self->send(self->state.set.ledger, cluster::watch_state{caf::actor_cast<caf::actor>(self)});
   return {
       [=](const cluster::state_is& s) {
@@ -177,7 +177,7 @@ caf::behavior alerts(alerts_actor* self, env::environment* env, const watching::
       },
       [=](const consensus::quorum_change& q) { on_quorum_change(self, q), go_on(self); },
       [=](own_state& own) { on_own_state(self, std::move(own)), go_on(self); },
-      [=](const own_faults_answered& a) { on_own_faults_file(self, a.outcome), go_on(self); },
+      [=](const env::small_file::answered& a) { on_own_faults_file(self, a), go_on(self); },
       [=](await_failed_track) -> caf::result<await_failed_track> {
         self->state.on_failed_track = self->make_response_promise();
         return caf::delegated<await_failed_track>{};

@@ -11,6 +11,7 @@
 #include "actors/consensus/quorum_watch.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/env/env.hpp"
+#include "actors/env/small_file.hpp"
 #include "actors/watching/observed.hpp"
 
 namespace troupe::alerts {
@@ -29,9 +30,7 @@ struct await_failed_track {};
 struct local_alerts {
   own_state own;
   open_faults sent;
-  std::string saved;         // what the file has
-  bool is_read = false;      // the file
-  bool is_busy = true;       // with the file
+  env::small_file file{own_faults_file};
   bool is_asking = false;    // the ledger for its state
   bool is_inherited = false; // an earlier daemon has reported the loss of quorum
   bool has_leader = false;
@@ -64,10 +63,7 @@ caf::behavior alerts(alerts_actor* self, env::environment* env, const watching::
                      alerts_settings set);
 
 // --- alerts_local.cpp ---
-struct own_faults_answered {
-  env::disk_result outcome;
-};
-void on_own_faults_file(alerts_actor* self, const env::disk_result& outcome);
+void on_own_faults_file(alerts_actor* self, const env::small_file::answered& answer);
 void on_quorum_change(alerts_actor* self, const consensus::quorum_change& change);
 void on_own_state(alerts_actor* self, own_state own);
 // `then` is called if it adds events later.

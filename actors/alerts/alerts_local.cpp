@@ -1,5 +1,4 @@
-// The events that this node sends by itself (own_faults.hpp). A disk error costs only an all-clear after a restart, so
-// nothing is retried.
+// The events that this node sends by itself (own_faults.hpp).
 #include "actors/alerts/alerts.hpp"
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/consensus/quorum_messages.hpp"
@@ -51,31 +50,13 @@ void compare(alerts_actor* self, const cluster::state& s) {
                                             all == &raised));
 }
 
-void save(alerts_actor* self) {
-  auto& local = self->state.local;
-  const auto text = local.sent.text();
-  if (local.is_busy || self->state.light || std::exchange(local.saved, text) == text) return;
-  const auto bytes = view_of(text);
-  const auto draft = std::string(own_faults_file) + ".new";
-  local.is_busy = true;
-  self->state.env->disk.submit(
-      text.empty()
-          ? env::disk_request{env::remove_file{own_faults_file}, env::sync_folder{}}
-          : env::disk_request{env::remove_file{draft}, env::write_at{draft, 0, {bytes.begin(), bytes.end()}},
-                              env::sync_file{draft}, env::rename_to{draft, own_faults_file}, env::sync_folder{}},
-      env::reply_as<own_faults_answered>(self));
-}
-
 } // namespace local_events
 
-void on_own_faults_file(alerts_actor* self, const env::disk_result& outcome) {
+void on_own_faults_file(alerts_actor* self, const env::small_file::answered& answer) {
   auto& local = self->state.local;
-  local.is_busy = false;
-  const auto* answer = std::get_if<env::disk_answer>(&outcome);
-  if (std::exchange(local.is_read, true) || answer == nullptr || !answer->found.at(0)) return;
-  const auto& bytes = answer->results.at(0);
-  local.saved = {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
-  local.sent = open_faults::read(local.saved, self->state.set.self);
+  const auto text = local.file.take(answer);
+  if (!text) return;
+  local.sent = open_faults::read(*text, self->state.set.self);
   local.is_inherited = local.sent.lacks_quorum;
   if (!local.sent.findings.empty()) local.known_from = env::now_of(self) + local_events::first_tests_take;
   local_events::look_soon(self);
@@ -99,12 +80,12 @@ void on_own_state(alerts_actor* self, own_state own) {
 void follow_own_faults(alerts_actor* self, void (*then)(alerts_actor*)) {
   auto& state = self->state;
   auto& local = state.local;
-  if (!state.has_state || !local.is_read) return; // only now are there recipients
+  if (!state.has_state || !local.file.is_read()) return; // only now are there recipients
   if (!std::exchange(state.watches_quorum, true))
     self->send(state.set.replica, consensus::watch_quorum{caf::actor_cast<caf::actor>(self)});
   if (local.is_inherited && local.has_leader)
     local_events::set_quorum(self, false, "Node " + state.set.self.text + ": quorum regained after a restart");
-  local_events::save(self);
+  if (!state.light) local.file.keep(self, *state.env, local.sent.text());
   if (!local.look_at || local.is_asking) return;
   if (env::now_of(self) < *local.look_at) return state.alarm.set(self, local.look_at);
   local.look_at.reset();

@@ -190,6 +190,7 @@ unit_tests += [['cluster', files(
   'testing/outdated_failures.test.cpp',
   'outages/availability_logs.test.cpp',
   'outages/outages.test.cpp',
+  'outages/tracks.test.cpp',
   'outages/terms.test.cpp',
   'reports/folded_findings.test.cpp',
   'outages/level12/outages.test.cpp',

@@ -217,8 +217,7 @@ void report_quorum(replica_actor* self) {
   auto loss_severity = change->at_start ? env::log_level::warning : env::log_level::error;
   state.env->log.signal({change->quorate ? env::log_kind::quorum_gained : env::log_kind::quorum_lost},
                         change->quorate ? env::log_level::info : loss_severity, "cluster", text_of(*change));
-  // A node that does not vote keeps its leader through that leader's reboot. What it has sent meanwhile is lost.
-  if (change->quorate) self->send(state.owner_of_state, links::stream_lost{state.core->leader()});
+  self->send(state.owner_of_state, *change);
   if (state.quorum_watcher) self->send(state.quorum_watcher, std::move(*change));
 }
 

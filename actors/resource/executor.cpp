@@ -259,7 +259,6 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
         if (std::holds_alternative<open>(self->state.mode)) {
           self->state.view->session_is(s.session);
           self->state.stopped_as_dead = false;
-          self->state.had_session = true;
         }
         then();
       },

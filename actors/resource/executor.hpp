@@ -179,7 +179,7 @@ struct executor_state {
   bool contact_answered = false; // just now: what is going on follows from that answer
   bool is_half = false;          // see consensus::contact_list
   bool stopped_as_dead = false;  // since the last session: what the state still shows here is not stopped once more
-  bool had_session = false;      // otherwise an earlier daemon may have stopped what the state shows here
+  std::set<instance> seen_active; // an earlier daemon may have stopped any other that the state shows here
   bool lease_requested = false;  // for the watchdog, and not withdrawn
   enum class final_stop : std::uint8_t { none, running, reported } stops_all{}; // see stop_all
   std::optional<stop_locally> local_stop;                                       // in progress

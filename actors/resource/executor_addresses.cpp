@@ -78,12 +78,22 @@ static void set_end_of_service(executor_actor* self, command::call_details& call
       self->state.env->calendar.now() - std::chrono::floor<stamp::duration>(env::now_of(self) - since);
 }
 
+static void note_seen(executor_state& state, const instance& what, bool is_active) {
+  if (is_active)
+    state.seen_active.insert(what);
+  else
+    state.seen_active.erase(what);
+}
+
 // The report of a stop is lost if the session ends first, so a later probe still has to say since when it was down.
 void follow_unserved(executor_actor* self, command::act_done& done) {
   auto& state = self->state;
-  const auto known = state.unserved.find({done.resource, done.ordinal});
+  const instance what{done.resource, done.ordinal};
+  const auto action = state.view->action_of(what, done.act);
+  note_seen(state, what, action != config::action::stop);
+  const auto known = state.unserved.find(what);
   if (known == state.unserved.end()) return;
-  if (state.view->action_of(known->first, done.act) == config::action::start) return void(state.unserved.erase(known));
+  if (action == config::action::start) return void(state.unserved.erase(known));
   set_end_of_service(self, done.call, known->second.since);
   known->second.is_stopped = true;
 }
@@ -91,11 +101,12 @@ void follow_unserved(executor_actor* self, command::act_done& done) {
 void add_last_service(executor_actor* self, command::probed& probe) {
   auto& state = self->state;
   const auto* configured = state.view->model().named(probe.resource.text).as_resource;
+  const bool is_active = probe.found == command::finding::started || probe.found == command::finding::promoted;
+  note_seen(state, {probe.resource, probe.ordinal}, is_active);
   if (const auto known = state.unserved.find({probe.resource, probe.ordinal}); known != state.unserved.end()) {
     set_end_of_service(self, probe.call, known->second.since);
     known->second.is_stopped = true; // kept, because the report is lost if the session ends first
-    if (probe.found == command::finding::started || probe.found == command::finding::promoted)
-      state.unserved.erase(known);
+    if (is_active) state.unserved.erase(known);
   } else if (configured != nullptr && config::is_address(*configured) && probe.found == command::finding::started) {
     probe.call.served_until = probe.call.down_by = {}; // it has not been interrupted
   }

@@ -78,7 +78,8 @@ void stop_what_may_go(executor_actor* self, lone_stop& plan, bool if_found = fal
     auto& entry = entry_of(self, h.what);
     entry.resting = false;
     entry.stops_alone = !if_found;
-    if (!if_found && self->state.had_session) note_unserved(self, h.what, env::now_of(self)).is_stopped = true;
+    if (!if_found && self->state.seen_active.contains(h.what))
+      note_unserved(self, h.what, env::now_of(self)).is_stopped = true;
     entry.number = ++self->state.last_number;
     self->send(entry.actor, stop_now{entry.number, std::move(h.how), if_found});
   }

@@ -2,7 +2,10 @@
 
 #include "agents/text.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
+#include <sstream>
 
 namespace troupe::tracking {
 
@@ -28,6 +31,7 @@ void tracker::configure(const std::vector<cluster::address_condition>& condition
       added.streak = found->is == verdict::falling || found->is == verdict::rising ? 1 : 0;
       added.reported_from = now;
     }
+    if (auto earlier = restored_.extract(c.id)) added.spells = std::move(earlier.mapped());
     if (!c.is_check()) links_changed();
     rows_.emplace(c.id, std::move(added));
   }
@@ -53,13 +57,14 @@ std::vector<due_check> tracker::start_checks(instant now) {
 
 void tracker::note_result(row& r, verdict next, instant tested_at) {
   const bool was_failed = std::exchange(r.is, next) == verdict::failed;
+  const bool has_open_spell = !r.spells.empty() && !r.spells.back().recovered_at; // also one of an earlier daemon
   if (next == verdict::holds || next == verdict::rising) {
-    if (was_failed && !r.spells.empty()) r.spells.back().recovered_at = tested_at;
+    if (has_open_spell) r.spells.back().recovered_at = tested_at;
     r.passed_at = tested_at;
     return r.failing_since.reset();
   }
   if (!r.failing_since) r.failing_since = tested_at;
-  if (next != verdict::failed || was_failed) return;
+  if (next != verdict::failed || was_failed || has_open_spell) return;
   r.spells.push_back({r.passed_at, *r.failing_since});
   if (r.spells.size() <= address::max_failed_spells) return;
   const auto dropped = r.spells.front();
@@ -167,14 +172,48 @@ address::tracking_results tracker::results(instant now) const {
   return out;
 }
 
+static stamp date_of(std::optional<instant> at, instant now, stamp date) {
+  return at ? date - std::chrono::floor<stamp::duration>(now - *at) : stamp{};
+}
+
 void tracker::add_spells(address::tracking_results& to, instant now, stamp date) const {
-  const auto date_of = [&](std::optional<instant> at) {
-    return at ? date - std::chrono::floor<stamp::duration>(now - *at) : stamp{};
-  };
   for (auto& each : to.conditions)
     if (const auto found = rows_.find(each.id); found != rows_.end() && !found->second.what.foreign)
       for (const auto& own : found->second.spells)
-        each.spells.push_back({date_of(own.passed_at), date_of(own.failed_at), date_of(own.recovered_at)});
+        each.spells.push_back({date_of(own.passed_at, now, date), date_of(own.failed_at, now, date),
+                               date_of(own.recovered_at, now, date)});
+}
+
+const std::string& tracker::saved_spells(instant now, stamp date) {
+  auto all = rows_.empty() ? restored_ : spells_by_id{};
+  for (const auto& [id, r] : rows_)
+    if (!r.spells.empty() && !r.what.foreign) all.emplace(id, r.spells);
+  if (std::exchange(saved_, all) == all) return saved_text_;
+  const auto ms = [&](std::optional<instant> at) { return date_of(at, now, date).time_since_epoch().count(); };
+  saved_text_.clear();
+  for (const auto& [id, spells] : all)
+    for (const auto& each : spells)
+      saved_text_ +=
+          fmt::format("{} {} {} {}\n", id.value, ms(each.passed_at), ms(each.failed_at), ms(each.recovered_at));
+  return saved_text_;
+}
+
+void tracker::restore_spells(const std::string& text, instant now, stamp date) {
+  constexpr stamp::duration oldest = std::chrono::days{365};
+  const auto today = date.time_since_epoch().count();
+  const auto instant_of = [&](std::int64_t ms) {
+    return ms > today - oldest.count() && ms > 0 && ms <= today ? std::optional(now - stamp::duration{today - ms})
+                                                                : std::nullopt;
+  };
+  std::istringstream words(text);
+  std::uint64_t id = 0;
+  for (std::int64_t passed = 0, failed = 0, recovered = 0; words >> id >> passed >> failed >> recovered;) {
+    const auto found = rows_.find(condition_id{id});
+    if (!instant_of(failed) || (found != rows_.end() && found->second.is != verdict::unknown)) continue;
+    auto& spells = found != rows_.end() ? found->second.spells : restored_[condition_id{id}];
+    if (spells.size() < address::max_failed_spells)
+      spells.push_back({instant_of(passed), *instant_of(failed), instant_of(recovered)});
+  }
 }
 
 void tracker::spells_sent(const address::tracking_results& report) {

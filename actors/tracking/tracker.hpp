@@ -42,6 +42,10 @@ public:
   void add_spells(address::tracking_results& to, instant now, stamp date) const;
   void spells_sent(const address::tracking_results& report);
   void spells_accepted();
+  // The same failures as a text for the next daemon. It changes only with them, and is empty if there are none.
+  [[nodiscard]] const std::string& saved_spells(instant now, stamp date);
+  // Leaves out what is unreadable, and the conditions that have been tested since the start.
+  void restore_spells(const std::string& text, instant now, stamp date);
   [[nodiscard]] std::vector<own_network> networks() const;
   [[nodiscard]] std::optional<instant> next_deadline(instant now) const;
 
@@ -50,7 +54,9 @@ private:
     std::optional<instant> passed_at;
     instant failed_at{};
     std::optional<instant> recovered_at{};
+    bool operator==(const spell&) const = default;
   };
+  using spells_by_id = std::map<address::condition_id, std::vector<spell>>;
   struct row {
     cluster::address_condition what;
     address::verdict is = address::verdict::unknown;
@@ -69,6 +75,9 @@ private:
   void set_link(address::condition_id id, const agents::address::link_status& link, instant now);
 
   std::map<address::condition_id, row> rows_;
+  spells_by_id restored_; // of conditions that have no row yet
+  spells_by_id saved_;
+  std::string saved_text_;
   std::set<address::condition_id> running_;
   std::optional<instant> inspect_at_;
   struct inspection { // in the order of the question

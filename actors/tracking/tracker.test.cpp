@@ -153,4 +153,22 @@ TEST_CASE("a failure is kept with its last good and first failed test, until the
   CHECK(spells().empty());
 }
 
+TEST_CASE("a failure that the log does not have continues after a restart") {
+  bench first, second;
+  first.begin();
+  for (const bool fails : {false, true, true}) first.check(fails ? std::optional("refused") : std::nullopt);
+  const auto text = first.core.saved_spells(first.now, stamp{1003s});
+  CHECK(first.core.saved_spells(first.now + 1500us, stamp{1003s}) == text);
+  second.core.restore_spells(text + "damaged", second.now, stamp{1020s});
+  second.begin();
+  for (const bool fails : {true, false}) second.check(fails ? std::optional("refused") : std::nullopt);
+  auto report = second.core.results(second.now);
+  second.core.add_spells(report, second.now, stamp{1022s});
+  CHECK(std::ranges::find(report.conditions, second.conditions[1].id, &address::condition_result::id)->spells ==
+        std::vector<address::failed_spell>{{stamp{1000s}, stamp{1001s}, stamp{1021s}}});
+  second.core.spells_sent(report);
+  second.core.spells_accepted();
+  CHECK(second.core.saved_spells(second.now, stamp{1022s}).empty());
+}
+
 } // namespace troupe::tracking::tracker_test

@@ -207,6 +207,7 @@ void advance(tracking_actor* self) {
   ask_neighbours(self, now);
   for (const auto& c : state.core.start_checks(now)) run_check(self, c);
   report(self, now);
+  state.unreported.keep(self, *state.env, state.core.saved_spells(now, state.env->calendar.now()));
   state.alarm.set(self, state.core.next_deadline(now));
   state.alarm.set(self, state.reporter.next_deadline());
   state.alarm.set(self, state.networks.next_deadline());
@@ -280,6 +281,7 @@ caf::behavior tracking(tracking_actor* self, env::environment* env, const watchi
   self->state.reporter = result_reporter(set.self);
   self->state.networks = network_watch(set.self);
   self->state.set = std::move(set);
+  self->state.unreported.read(self, *env);
   self->send(self->state.set.ledger, cluster::watch_state{caf::actor_cast<caf::actor>(self)});
   if (env->addresses != nullptr)
     env->addresses->watch([here = caf::actor_cast<caf::actor_addr>(self)] { return notify(here, link_event{}); });
@@ -297,6 +299,11 @@ caf::behavior tracking(tracking_actor* self, env::environment* env, const watchi
       [=](const own_session& s) {
         self->state.reporter.session_is(s.session);
         self->state.failed.reset(); // the fencing actor may be a new one
+        advance(self);
+      },
+      [=](const env::small_file::answered& a) {
+        if (const auto text = self->state.unreported.take(a))
+          self->state.core.restore_spells(*text, env::now_of(self), env->calendar.now());
         advance(self);
       },
       [=](const check_exited& e) { on_check_exit(self, e), advance(self); },

@@ -5,6 +5,7 @@
 #include "actors/address/local_status.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/env/env.hpp"
+#include "actors/env/small_file.hpp"
 #include "actors/tracking/result_reporter.hpp"
 #include "actors/tracking/tracker.hpp"
 #include "actors/watching/observed.hpp"
@@ -40,6 +41,7 @@ struct tracking_state {
   std::optional<address::local_results> told;            // as last sent
   std::optional<std::set<address::condition_id>> failed; // the same
   result_reporter reporter;
+  env::small_file unreported{"failed-tracks"};
   std::string address;                                               // replaces {address}
   std::optional<std::vector<cluster::address_condition>> configured; // not yet given to the core
   std::string inspection_error;                                      // as last logged

@@ -176,6 +176,7 @@ caf::behavior ledger(ledger_actor* self, env::environment* env, const watching::
       [=](const consensus::chosen_slot& c) { apply_slot(self, c), then(); },
       [=](const consensus::replace_state& r) { replace(self, r), then(); },
       [=](const consensus::leadership& l) { take_leadership(self, l), then(); },
+      [=](const consensus::quorum_change& q) { follow_quorum(self, q), then(); },
       [=](consensus::half_elects& h) { elect_half(self, std::move(h)); },
       [=](const mark_answered& a) { on_mark(self, a), then(); },
       [=](consensus::take_snapshot) { hand_in_snapshot(self); },

@@ -93,6 +93,7 @@ struct ledger_state {
   std::optional<ticket> copying; // a secret_copies command at the desk
 
   contact_gap gap;
+  stamp::duration skipped_time{}; // by the steady clock, as of the last applied command
   struct {
     bool is_busy = true; // it is being read or written
     std::optional<stamp> saved{};

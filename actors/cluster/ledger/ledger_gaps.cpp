@@ -11,6 +11,16 @@ namespace troupe::cluster::ledger_parts {
 
 static constexpr const char* mark_file = "no-quorum-since"; // milliseconds since 1970, in 8 bytes
 
+// A node that does not stand for election keeps its leader without quorum, even through that leader's reboot.
+void follow_quorum(ledger_actor* self, const consensus::quorum_change& change) {
+  auto& state = self->state;
+  const auto now = env::now_of(self);
+  if (state.leader.empty() || state.leader == state.set.self) return;
+  if (!change.quorate) return state.gap.lost(now - change.outage, now, state.env->calendar.now());
+  state.gap.regained(now);
+  state.desk->stream_lost(state.leader);
+}
+
 void read_mark(ledger_actor* self) {
   self->state.env->disk.submit({env::read_all{mark_file}}, env::reply_as<mark_answered>(self, true));
 }

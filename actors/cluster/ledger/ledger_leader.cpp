@@ -1,6 +1,7 @@
 // The ledger on the leader: commands of the whole cluster into batches, and what time makes due.
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger/ledger_parts.hpp"
+#include "actors/cluster/outages/outage_book.hpp"
 #include "actors/cluster/trust/restrictions.hpp"
 #include "actors/history/describe.hpp"
 #include "messages/command/command_codec.hpp"
@@ -37,7 +38,11 @@ void note_time(ledger_actor* self) {
   const auto now = env::now_of(self);
   const auto before = state.time.at(now);
   state.time.saw(state.content.now(), now, state.leads && counts_cluster_time(state));
-  state.gap.note_clock_set_back(span(state.time.at(now), before), now);
+  // An earlier leader may already have logged a part of the time for which cluster time stood still.
+  const auto skipped = span(state.content.now(), outage_rules::steady_time(state.content, state.content.now()));
+  const auto logged = skipped - std::exchange(state.skipped_time, skipped);
+  const bool is_own = state.leads || state.dates.leads_then;
+  state.gap.note_clock_set_back(span(state.time.at(now), before) - (is_own ? stamp::duration{} : logged), now);
 }
 
 // Whatever else lies in the mailbox comes before the flush, and into the same batch.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/cluster/ledger/ledger.hpp"
+#include "actors/consensus/quorum_watch.hpp"
 
 #include <string>
 
@@ -29,6 +30,7 @@ struct mark_answered {
   bool is_read = false;
   env::disk_result outcome;
 };
+void follow_quorum(ledger_actor* self, const consensus::quorum_change& change);
 void read_mark(ledger_actor* self);
 void on_mark(ledger_actor* self, const mark_answered& answer);
 std::optional<instant> keep_mark(ledger_actor* self); // when to look again

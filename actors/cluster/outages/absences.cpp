@@ -37,26 +37,17 @@ void set_alone_from(const state& s, absence& a, stamp last_contact, stamp gap_en
   if (a.alone_from == stamp{} && alone_from + time_to_stop(s) < gap_end) a.alone_from = alone_from;
 }
 
-bool has_rejoined(const state& s, const absence& a) {
-  const auto* m = member_of(s, a.node);
-  return m != nullptr && m->session.value >= a.entry.value;
-}
-
-// A node that was online knows better than a leader that was away. A daemon that has seen the loss of quorum knows
-// better than one that has restarted.
-void correct_guesses(transaction& t, stamp last_contact, bool has_seen) {
+// A node that was online knows better than a leader that was away.
+void correct_guesses(transaction& t, stamp last_contact) {
   const auto& s = t.now();
   if (last_contact == stamp{}) return;
   const auto contact = steady_time(s, last_contact);
   for (auto [key, stored] : table<absence_key>(s.all<absence_key>())) {
     auto& a = stored.value;
-    if (contact > a.to) continue;
-    if (std::exchange(a.is_guess, false)) {
-      a.from = std::max(a.from, contact);
-      set_alone_from(s, a, a.from, a.to);
-    } else if (has_seen && a.of_cluster && has_rejoined(s, a)) {
-      a.from = std::min(a.from, contact);
-    }
+    if (!a.is_guess || contact > a.to) continue;
+    a.is_guess = false;
+    a.from = std::max(a.from, contact);
+    set_alone_from(s, a, a.from, a.to);
     t.put(key, std::move(a));
   }
 }
@@ -86,8 +77,7 @@ void note_absence(transaction& t, const command::command& c) {
   const auto now = steady_time(s, s.now());
   const bool has_rebooted = member_of(s, joins->node)->boot_mark != joins->boot;
   const bool knows_contact = joins->last_contact != stamp{} && joins->last_contact <= s.now();
-  if (knows_contact && acting_session(s, joins->node))
-    absence_detail::correct_guesses(t, joins->last_contact, !has_rebooted && c.from.why != reason::daemon_away);
+  if (knows_contact && acting_session(s, joins->node)) absence_detail::correct_guesses(t, joins->last_contact);
   const auto* before = s.find(absence_key{joins->node});
   if (!knows_contact && !has_rebooted && c.from.why != reason::daemon_away) return;
   // A new daemon on a light node knows only that it was not declared lost.
@@ -129,8 +119,7 @@ void end_absences(transaction& t, const command::command& c) {
   const auto& s = t.now();
   if (s.all<absence_key>().empty()) return;
   const auto* report = std::get_if<command::report>(&c.what);
-  if (report != nullptr && report->confirms != log_index{})
-    absence_detail::correct_guesses(t, report->last_contact, true);
+  if (report != nullptr && report->confirms != log_index{}) absence_detail::correct_guesses(t, report->last_contact);
   std::vector<absence_key> ended;
   for (const auto& [key, stored] : s.all<absence_key>()) {
     const auto* m = member_of(s, key.node);
@@ -146,7 +135,7 @@ onset with_absence(const state& s, onset first, const resource_name& resource, c
   const auto& a = stored->value;
   const auto now = steady_time(s, s.now());
   // The node may have ended before quorum did, too late to be missed.
-  const bool has_joined = absence_detail::has_rejoined(s, a);
+  const bool has_joined = member_of(s, node)->session.value >= a.entry.value;
   const auto unnoticed = has_joined || (is_timed && !a.is_estimated)     ? outages::span{}
                          : is_address(s, resource)                       ? tolerate_of(s)
                          : absence_detail::is_needed_for_quorum(s, node) ? outages::span{}
