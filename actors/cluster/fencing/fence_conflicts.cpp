@@ -111,7 +111,11 @@ std::optional<fence_obstacle> needed_for_quorum(const state& s, const node_name&
   // An attempt is closed when its executor is lost, but the executor's `off` may still arrive.
   for (const auto& node : other_online_voters(s, offline)) {
     auto late = late_off(s, node, time);
-    if (!late || !may_power_off(s, offline, node)) continue;
+    if (!late) continue;
+    // Beyond `late-margin`, the gate stays closed only while the device's call may still be running.
+    if (!may_power_off(s, offline, node))
+      *late->until -= std::chrono::ceil<stamp::duration>(s.config().value.late_margin);
+    if (*late->until <= time) continue;
     std::erase(staying, node);
     found = late;
   }

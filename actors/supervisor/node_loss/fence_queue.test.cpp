@@ -131,6 +131,17 @@ TEST_CASE("serial fencing: a voter that was lost long ago is waited for while it
   CHECK(c.look() == "n1 by n3 level 1; ");
 }
 
+TEST_CASE("serial fencing: a voter is lost while an interrupted call may still power off another one") {
+  three_busy c;
+  c.fail_stop("n1");
+  REQUIRE(c.s.attempt("n1", "n3") == refusal::none);
+  c.boot("n3", 1); // its daemon has restarted during the call
+  c.s.lose("n2");
+  CHECK(c.look().empty());
+  c.tick_after(1min); // three times the device's timeout
+  CHECK(c.look() == "n2 by n3 level 1; ");
+}
+
 TEST_CASE("serial fencing: a suspected voter is waited for like a lost one") {
   three_busy c;
   c.fail_stop("n1");
