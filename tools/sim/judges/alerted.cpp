@@ -3,7 +3,6 @@
 #include "actors/alerts/mailroom.hpp"
 #include "actors/alerts/mark.hpp"
 #include "actors/alerts/news.hpp"
-#include "actors/cluster/reports/folded_findings.hpp"
 #include "tools/sim/judges/weather_observer.hpp"
 #include "tools/sim/machines/process_table.hpp"
 
@@ -77,19 +76,31 @@ private:
     if (auto* f = std::get_if<command::findings_changed>(&what.what);
         f && f->source != command::finding_source::devices) {
       for (auto& ended : f->cleared)
-        if (!folded_.erase(ended.identity()) && ended.level != command::finding_level::notice &&
-            f->source != command::finding_source::alerts)
+        if (!folded_.erase({cluster::findings_key_of(f->node, f->source), ended.identity()}) &&
+            ended.level != command::finding_level::notice && f->source != command::finding_source::alerts)
           text = ended.kind + " has ended";
-      for (auto& raised : f->raised)
-        if (after.find(cluster::incident_key{}) && std::ranges::contains(cluster::folded_finding_kinds(), raised.kind))
-          folded_.insert(raised.identity());
     }
-    if (!after.find(cluster::incident_key{})) folded_.clear();
+    if (auto released = follow_folded(after); !released.empty()) text = released + " outlasts its incident";
     if (text.empty()) return;
     const bool critical = std::holds_alternative<command::node_lost>(what.what);
     for (auto& a : configuration()->alerts)
       for (auto& recipient : a.recipients)
         if (sends(a, critical)) owed_[recipient].insert_or_assign(newest(), news{text, at, critical});
+  }
+  // Returns the kind of a finding that still exists, and is no longer held back.
+  std::string follow_folded(const cluster::state& after) {
+    const auto before = std::exchange(folded_, {});
+    if (const auto* open = after.find(cluster::incident_key{}))
+      for (const auto& by : open->value.folded)
+        for (const auto& f : by.raised) folded_.insert({cluster::findings_key_of(by.node, by.source), f.identity()});
+    for (const auto& each : before) {
+      const auto& [key, identity] = each;
+      const auto* record = after.find(key);
+      if (record == nullptr || folded_.contains(each) || key.source == command::finding_source::devices) continue;
+      for (const auto& f : record->value.items)
+        if (f.identity() == identity && f.level != command::finding_level::notice) return f.kind;
+    }
+    return {};
   }
   static bool sends(const config::alert& a, bool critical) {
     return a.events.contains(config::alert_event::node) && (critical || a.min_severity == config::alert_severity::info);
@@ -108,8 +119,8 @@ private:
 
   std::map<std::string, std::map<log_index, news>> owed_; // by recipient
   std::map<std::string, pause_after_failure> pauses_;
-  std::set<std::tuple<std::string, node_name, resource_name, device_name, std::string>>
-      folded_;                                // into the present incident, so their end is no news
+  using finding_identity = std::tuple<std::string, node_name, resource_name, device_name, std::string>;
+  std::set<std::pair<cluster::findings_key, finding_identity>> folded_; // into the present incident
   std::optional<alerts::mark> noted_, known_; // in the log: how far they have been told; and so long ago that all know
   instant noted_at_{};
   std::optional<machine_index> leader_; // the latest one

@@ -88,7 +88,9 @@ public:
   }
 
   void struck(instant at, const fault& f) override {
-    if (std::holds_alternative<faults::agent_hangs>(f.what)) hangs_.emplace_back(at + f.lasts, f.lasts);
+    const auto* hangs = std::get_if<faults::agent_hangs>(&f.what);
+    if (hangs != nullptr && (hangs->action.empty() || hangs->action == "monitor"))
+      monitor_hangs_.push_back({hangs->slice, at + f.lasts, f.lasts});
     const auto* paused = std::get_if<faults::pause>(&f.what);
     if (paused != nullptr) resumed_at_[paused->node] = std::max(resumed_at_[paused->node], at + f.lasts);
     if (paused == nullptr || !paused->clock_stops) return;
@@ -121,6 +123,11 @@ private:
     std::optional<instant> ended{};
     std::optional<instant> migration_ended{};
     bool was_noticed = false; // the log has a failed monitor
+  };
+  struct monitor_hang {
+    std::string resource; // empty: of all
+    instant until;
+    duration length;
   };
   struct clock_stop {
     instant from, until;
@@ -185,7 +192,7 @@ private:
     return std::ranges::any_of(world_.log().all<cluster::holder_key>(), [&](const auto& h) {
       const auto& node = h.first.node;
       return h.first.resource.text == s.resource && is_confirmed(h.second.value, s) &&
-             world_.log().template is<cluster::joined>(node) &&
+             (world_.log().template is<cluster::joined>(node) || world_.log().template is<cluster::detached>(node)) &&
              (world_.find(s.resource, node) == nullptr || !reaches_log(node));
     });
   }
@@ -362,7 +369,8 @@ private:
     const auto& r = *world_.log().resource(s.resource);
     const auto usual = std::max<duration>(time_to_notice(r).value_or(0s), 3 * world_.config().tolerate + 10s);
     auto out = usual;
-    for (const auto& [until, length] : hangs_) out += until + usual > since ? length : duration{};
+    for (const auto& [resource, until, length] : monitor_hangs_)
+      if ((resource.empty() || resource == s.resource) && until + usual > since) out += length;
     return out;
   }
 
@@ -389,7 +397,7 @@ private:
   }
 
   std::map<std::string, watch> watched_;
-  std::vector<std::pair<instant, duration>> hangs_; // of agents: the end and the length
+  std::vector<monitor_hang> monitor_hangs_;
   instant clocks_disagreed_at_{};
   node_name leader_;
   std::multimap<node_name, clock_stop> clock_stops_;
