@@ -59,8 +59,10 @@ foreach name : agent_command_names
   run_command('ln', '-sfn', '../troupe-agent-commands', meson.current_build_dir() / 'agent-commands' / name, check: true)
   install_symlink(name, pointing_to: 'troupe-agent-commands', install_dir: own_folder)
 endforeach
-# ocf:troupe:command looks for its program in the same directory.
-run_command('ln', '-sfn', '../troupe-run-command', meson.current_build_dir() / 'agent-commands/troupe-run-command', check: true)
+# Troupe's own agents look for their programs in the same directory.
+foreach name : ['troupe-postgresql', 'troupe-run-command']
+  run_command('ln', '-sfn', '..' / name, meson.current_build_dir() / 'agent-commands' / name, check: true)
+endforeach
 # The daemon looks for this program there too.
 run_command('ln', '-sfn', meson.project_source_root() / 'agents/systemd/unit-gate',
   meson.current_build_dir() / 'agent-commands/unit-gate', check: true)
@@ -82,7 +84,8 @@ endforeach
 install_data('../agents/resource.d/troupe/container', '../agents/resource.d/troupe/.container-command',
   '../agents/resource.d/troupe/dlm', '../agents/resource.d/troupe/galera-evict',
   '../agents/resource.d/troupe/command', '../agents/resource.d/troupe/nova-evacuate',
-  '../agents/resource.d/troupe/mariadb', '../agents/resource.d/troupe/redis',
+  '../agents/resource.d/troupe/mariadb', '../agents/resource.d/troupe/postgresql',
+  '../agents/resource.d/troupe/redis',
   install_dir: get_option('prefix') / 'lib/ocf/resource.d/troupe',
   install_mode: 'rwxr-xr-x')
 install_data('../agents/resource.d/troupe/.dlm/dlm_stonith',

@@ -21,6 +21,8 @@ struct public_names {
 // Command lines, option strings, URLs, queries and user names are never listed.
 constexpr std::array public_parameters{
     public_names{"troupe", "command", "directory open_files"},
+    public_names{"troupe", "postgresql",
+                 "cluster bindir data_directory config_directory log_file port first_primary clients min_copies"},
     public_names{"troupe", "container", "image name engine storage addresses interface ports network open_files"},
     public_names{"troupe heartbeat", "mariadb mysql galera",
                  "binary client_binary config datadir log pid socket replication_port min_copies node_list "

@@ -56,7 +56,7 @@ test_programs = {
   'resource': core_libraries,
   'sim': sim_libraries,
   'supervisor': core_libraries,
-  'tools': client_libraries + import_libraries + ['command_core', 'agent_command', 'server'],
+  'tools': client_libraries + import_libraries + ['command_core', 'agent_command', 'server', 'postgresql_core'],
   'transport': ['types', 'transport', 'loop'],
 }
 # The libraries under test are those that are shipped. The tests are built for short compile times: -Og, no try block per

@@ -90,6 +90,9 @@ struct of_item {
     d.value = cut(d.value, max_noted);
     return d;
   }
+  event_data operator()(const replication::copy_state& c) const {
+    return {.kind = kind::copy_state, .value = activity_text(c), .cause = c.obstacle};
+  }
   event_data operator()(const replication::position_report& p) const {
     return {.kind = kind::position_result,
             .result = p.error.empty() ? event_result::ok : event_result::failed,

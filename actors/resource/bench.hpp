@@ -73,6 +73,8 @@ inline std::string words(const command::report_item& item) {
     if (auto* p = std::get_if<replication::position_report>(&r->what))
       return fmt::format("position {} {}{}", p->question.value, p->value ? std::to_string(*p->value) : "none",
                          p->error.empty() ? "" : ": " + p->error);
+    if (auto* c = std::get_if<replication::copy_state>(&r->what))
+      return fmt::format("copy '{}' {}", c->activity, c->percent.value_or(0));
     auto& primary = std::get<replication::primary_report>(r->what);
     auto text = fmt::format("primary {}", primary.generation.value);
     for (auto& node : primary.members) text += " " + node.text;

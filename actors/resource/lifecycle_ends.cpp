@@ -112,6 +112,8 @@ void lifecycle::judge(const calling& c, const monitor_job& j, const agents::outc
   }
   if (v.good && checks_.role() == config::role::promoted)
     if (auto report = replica_.primary_monitored(output_of(how), now)) out.push_back(tell{std::move(*report)});
+  if (auto report = v.good ? replica_.copy_monitored(output_of(how), now) : std::nullopt)
+    out.push_back(tell{std::move(*report)});
   hangs_ = checks_.hangs() && !c.call.unit && (hangs_ || is_late(how));
   if (is_late(how))
     pulse_.missed();

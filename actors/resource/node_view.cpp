@@ -492,6 +492,8 @@ wanted node_view::want(const instance& what) const {
                    !maintained(what.resource);
   if (auto set = sync_sets_.find(what.resource); set != sync_sets_.end()) {
     out.sync_set = set->second;
+    if (const auto* primary = config::find_node(configuration(), set->second.primary))
+      out.primary_address = primary->addresses.empty() ? "" : primary->addresses.front().host;
     auto configured = blueprint_of(what, nullptr);
     out.may_replicate = configured && configured->definition->managed && !maintained(what.resource);
   }

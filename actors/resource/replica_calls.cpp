@@ -19,7 +19,7 @@ static bool has_same_replicas(const std::vector<replication::lag>& a, const std:
 void replica_calls::want(const wanted& now_wanted, bool other_session) {
   const bool has_session = now_wanted.session != session_id{};
   const bool is_first = other_session || !set_;
-  if (has_session) set_ = now_wanted.sync_set;
+  if (has_session) set_ = now_wanted.sync_set, primary_address_ = now_wanted.primary_address;
   may_follow_ = has_session && now_wanted.may_replicate;
   if (is_first) {
     // An earlier actor of this instance may have left a request behind.
@@ -43,7 +43,9 @@ std::map<std::string, std::string> replica_calls::environment() const {
   auto shown = *set_;
   if (is_undecided() && !shows_undecided_) shown.members.clear();
   if (!may_follow_ && shown.primary != self_) shown.primary = {};
-  return agents::ocf::replication_environment(shown);
+  auto out = agents::ocf::replication_environment(shown);
+  out["TROUPE_PRIMARY_ADDRESS"] = shown.primary.empty() ? "" : primary_address_;
+  return out;
 }
 
 std::optional<instant> replica_calls::extra_monitor_at() const {
@@ -85,6 +87,18 @@ std::optional<replication::report> replica_calls::primary_monitored(std::string_
   reported_ = report;
   lags_reported_at_ = now;
   return replication::report{what_.resource, what_.ordinal, std::move(report)};
+}
+
+std::optional<replication::report> replica_calls::copy_monitored(std::string_view output, instant now) {
+  if (!set_) return std::nullopt;
+  auto said = agents::ocf::read_replication_output(output).copy;
+  said.node = self_;
+  const auto found = std::ranges::find(set_->copies, self_, &replication::copy_state::node);
+  auto known = found != set_->copies.end() ? *found : replication::copy_state{self_};
+  if (now < progress_reported_at_ + progress_report_interval) known.percent = said.percent;
+  if (said == known) return std::nullopt;
+  progress_reported_at_ = now;
+  return replication::report{what_.resource, what_.ordinal, std::move(said)};
 }
 
 std::optional<instant> replica_calls::position_at() const {

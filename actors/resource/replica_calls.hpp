@@ -14,6 +14,7 @@ inline constexpr duration first_position_retry = std::chrono::seconds{1};
 inline constexpr duration max_position_retry = std::chrono::seconds{15};
 // Between two reports in which only the amount of a lag differs. Each report is a log entry.
 inline constexpr duration lag_report_interval = std::chrono::seconds{10};
+inline constexpr duration progress_report_interval = std::chrono::seconds{2}; // the same for a percentage
 // Between two monitors that changes of the record cause. It limits an agent that requests a change in each call.
 inline constexpr duration min_extra_monitor_pause = std::chrono::milliseconds{250};
 
@@ -35,6 +36,8 @@ public:
   void monitor_begins(instant now);
   // After a successful monitor in the promoted role.
   std::optional<replication::report> primary_monitored(std::string_view output, instant now);
+  // After any successful monitor.
+  std::optional<replication::report> copy_monitored(std::string_view output, instant now);
 
   // The question for which `position` is to be called, or 0.
   [[nodiscard]] log_index question() const { return answered_ ? log_index{} : question_; }
@@ -49,6 +52,7 @@ private:
   node_name self_;
   bool shows_undecided_;
   std::optional<replication::sync_set> set_;
+  std::string primary_address_;
   bool may_follow_ = false; // the cluster manages the instance, and has a session
 
   log_index undecided_; // a request that names this generation may be on its way to the log
@@ -57,6 +61,7 @@ private:
   instant extra_monitor_from_{};
   std::optional<replication::primary_report> reported_;
   instant lags_reported_at_{};
+  instant progress_reported_at_{};
 
   log_index question_;
   bool answered_ = false;

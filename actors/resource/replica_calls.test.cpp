@@ -55,6 +55,22 @@ TEST_CASE("a replica's monitor runs at once when there is a new primary") {
   CHECK(b.given("TROUPE_PRIMARY").empty());
 }
 
+TEST_CASE("a replica reports the state of its copy when the record has another one") {
+  instance_on_n1 b("n2");
+  b.w.primary_address = "10.0.0.2";
+  b.becomes(21);
+  b.turn();
+  CHECK(b.given("TROUPE_PRIMARY_ADDRESS") == "10.0.0.2");
+  CHECK(b.prints(0, "troupe-activity: copying 40\n").contains("copy 'copying' 40"));
+  b.set().copies = {{node_name{"n1"}, "copying", 40}};
+  b.want();
+  for (const auto& [output, is_news] : {std::pair{"troupe-activity: copying 40\n", false}, {"", true}}) {
+    b.after(10s);
+    b.turn();
+    CHECK(b.prints(0, output).contains("copy") == is_news);
+  }
+}
+
 TEST_CASE("the synchronous set is not shown while a request is undecided") {
   instance_on_n1 b("n1");
   b.becomes(21);

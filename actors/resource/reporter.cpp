@@ -23,6 +23,7 @@ std::size_t size_of(const command::report_item& item) {
   if (auto* r = std::get_if<replication::report>(&item)) {
     auto* primary = std::get_if<replication::primary_report>(&r->what);
     size += primary ? 2 * fixed * (primary->members.size() + primary->lags.size()) : replication::max_error;
+    if (auto* copy = std::get_if<replication::copy_state>(&r->what)) size += copy->kept.size() * replication::max_path;
   }
   if (auto* call = details_in(item); call && *call != command::call_details{}) size += fixed + call->output.size();
   return size;
@@ -42,8 +43,13 @@ void reporter::add(session_id of, command::report_item item) {
 void reporter::settle_last() {
   const auto& last = waiting_.back();
   if (!std::holds_alternative<command::monitored>(last) && !std::holds_alternative<replication::report>(last)) return;
-  auto older = std::find_if(waiting_.begin(), waiting_.end() - 1,
-                            [&](auto& i) { return i.index() == last.index() && subject_of(i) == subject_of(last); });
+  auto is_of_copy = [](const command::report_item& i) {
+    auto* r = std::get_if<replication::report>(&i);
+    return r && std::holds_alternative<replication::copy_state>(r->what);
+  };
+  auto older = std::find_if(waiting_.begin(), waiting_.end() - 1, [&](auto& i) {
+    return i.index() == last.index() && subject_of(i) == subject_of(last) && is_of_copy(i) == is_of_copy(last);
+  });
   if (older != waiting_.end() - 1) waiting_.erase(older);
 }
 

@@ -83,6 +83,7 @@ struct wanted {
   std::shared_ptr<const notice_round> round; // none: no round is open
   std::optional<telling> tell;
   std::optional<replication::sync_set> sync_set{}; // with `promotable.by-position`
+  std::string primary_address{};                   // of its primary's node
   bool may_replicate = false;                      // it is managed, so its agent may change whom it follows
   bool asks_position = false;                      // as cluster::is_asked()
   std::uint32_t level = known_level; // of the cluster: what a report may say

@@ -1,5 +1,6 @@
 #include "agents/ocf/replication.hpp"
 
+#include "agents/text.hpp"
 #include "messages/types/text.hpp"
 
 #include <algorithm>
@@ -16,11 +17,16 @@ bool is_unit(const std::string& word) {
          std::ranges::all_of(word, [](char c) { return lower_case(c) >= 'a' && lower_case(c) <= 'z'; });
 }
 
+std::string rest_of(std::string_view line) {
+  return sentence(line.substr(line.find(':') + 1));
+}
+
 } // namespace replication_detail
 
 std::map<std::string, std::string> replication_environment(const replication::sync_set& set) {
   return {{"TROUPE_PROMOTION", std::to_string(set.promotion.value)},
           {"TROUPE_GENERATION", std::to_string(set.generation.value)},
+          {"TROUPE_LAST_BREAK", std::to_string(set.last_break.value)},
           {"TROUPE_LAST_PRIMARY", set.last_primary.text},
           {"TROUPE_PRIMARY", set.primary.text},
           {"TROUPE_INSTANCES", join_names(set.instances, " ")},
@@ -40,6 +46,16 @@ replication_output read_replication_output(std::string_view output) {
       out.position = parse_integer(words[1]);
     } else if (words[0] == "troupe-lag:" && words.size() == 4 && parse_integer(words[2]) && is_unit(words[3])) {
       lags[node_name{words[1]}] = {node_name{words[1]}, parse_integer(words[2]).value(), words[3]};
+    } else if (words[0] == "troupe-activity:" && is_unit(words[1])) {
+      out.copy.activity = words[1];
+      out.copy.percent = words.size() > 2 ? parse_integer<std::uint32_t>(words[2]) : std::nullopt;
+      if (out.copy.percent > 100U) out.copy.percent.reset();
+    } else if (words[0] == "troupe-obstacle:") {
+      out.copy.obstacle = rest_of(line);
+    } else if (words[0] == "troupe-kept:") {
+      if (auto path = rest_of(line);
+          path.size() <= replication::max_path && out.copy.kept.size() < replication::max_kept)
+        out.copy.kept.push_back(std::move(path));
     } else if (words[0] == "troupe-sync-set:") {
       out.members.clear();
       for (const auto& word : std::set(words.begin() + 1, words.end())) out.members.push_back(node_name{word});

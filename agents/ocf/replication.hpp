@@ -15,6 +15,7 @@ struct replication_output {
   std::vector<node_name> members{};     // sorted; empty: none are requested
   std::vector<replication::lag> lags{}; // sorted by node
   std::optional<std::uint64_t> position{};
+  replication::copy_state copy{}; // without the node
 };
 replication_output read_replication_output(std::string_view output);
 

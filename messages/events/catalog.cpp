@@ -164,6 +164,8 @@ constexpr row entries[] = {
      "part: the primary reports the replicas that follow it, and their lag"},
     {kind::position_result, "position_result", "node, resource, result, value, cause", "part: the action `position`"},
     {kind::loss_accepted, "loss_accepted", "node, resource", "`troupe promote --lose-data`"},
+    {kind::copy_state, "copy_state", "node, resource, value, cause",
+     "part: what a replica does with its data, such as `copying 40%`, or why it cannot follow"},
     {kind::level_raised, "level_raised", "level, cause",
      "`troupe raise-level`, or the automatic raise after an upgrade"},
     {kind::clocks_measured, "clocks_measured", "time_ms", "how far the system clocks are ahead of cluster time"},
@@ -178,7 +180,7 @@ constexpr row entries[] = {
 };
 
 constexpr auto names = [] {
-  std::array<std::string_view, static_cast<std::size_t>(kind::loss_accepted) + 1> by_value{};
+  std::array<std::string_view, static_cast<std::size_t>(kind::copy_state) + 1> by_value{};
   for (const auto& each : entries) by_value.at(static_cast<std::size_t>(each.is)) = each.name;
   return by_value;
 }();

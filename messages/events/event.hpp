@@ -122,6 +122,7 @@ enum class event_kind : std::uint8_t {
   replica_lag,
   position_result,
   loss_accepted,
+  copy_state,
 };
 
 enum class event_action : std::uint8_t { none, start, stop, promote, demote, migrate };

@@ -204,6 +204,9 @@ std::string without_cause(const event_data& d) {
   case kind::position_result:
     return d.result == event_result::ok ? fmt::format("{} on {} is at position {}", resource, node, d.value)
                                         : fmt::format("{} on {} has no valid position", resource, node);
+  case kind::copy_state:
+    if (!d.cause.empty()) return fmt::format("{} on {} cannot become a replica", resource, node);
+    return fmt::format("{} on {} is {}", resource, node, d.value.empty() ? "ready" : d.value);
   case kind::loss_accepted: return fmt::format("loss of data accepted: {} may be promoted on {}", resource, node);
   case kind::level_raised: return fmt::format("cluster level raised to {}", d.level);
   case kind::quorum_regained: return fmt::format("quorum regained after {} s", (d.time.count() + 500) / 1000);

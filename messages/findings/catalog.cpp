@@ -503,6 +503,11 @@ constexpr kind_entry entries[] = {
     {primary_alone, "primary-alone", warning, scope::none, general, "{resource} on {node} has no synchronous replica",
      "New commits may be only on {node}. If it fails, no other instance is promoted",
      "Bring a replica back, and wait until it has caught up"},
+    {replica_rebuilding, "replica-rebuilding", progress, scope::none, general, "{resource} on {node} is {cause}"},
+    {replica_blocked, "replica-blocked", warning, scope::none, general,
+     "{resource} on {node} cannot become a replica: {cause}"},
+    {data_kept, "data-kept", notice, scope::none, general, "{node} keeps earlier data of {resource} in {cause}", "",
+     "Delete it when you no longer need it"},
 
     // Fence devices, watchdogs and secrets
     {secret_not_set, "secret-not-set", warning, scope::device, general, "Secret {name} is not set", "", "Run {command}",

@@ -192,6 +192,9 @@ enum class finding_kind : std::uint8_t {
   replica_disconnected,
   former_primary,
   primary_alone,
+  replica_rebuilding,
+  replica_blocked,
+  data_kept,
 
   // Fence devices, watchdogs and secrets
   secret_not_set,

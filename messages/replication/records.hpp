@@ -15,6 +15,8 @@ namespace troupe::replication {
 
 inline constexpr std::size_t max_error = 1024; // bytes
 inline constexpr std::size_t max_unit = 32;    // bytes
+inline constexpr std::size_t max_kept = 16;
+inline constexpr std::size_t max_path = 256; // bytes
 
 // The result of the action `position`.
 struct position {
@@ -33,6 +35,21 @@ struct lag {
   bool operator==(const lag&) const = default;
 };
 
+// What an instance says of its own copy of the data.
+struct copy_state {
+  node_name node{};
+  std::string activity{}; // the agent's word, such as "copying"; empty: none
+  std::optional<std::uint32_t> percent{};
+  std::string obstacle{};          // why it cannot become a replica
+  std::vector<std::string> kept{}; // paths of data that it has replaced
+  bool operator==(const copy_state&) const = default;
+};
+
+// "copying 40%"
+[[nodiscard]] inline std::string activity_text(const copy_state& c) {
+  return c.percent ? c.activity + " " + std::to_string(*c.percent) + "%" : c.activity;
+}
+
 // Of a resource with `promotable.by-position`. Each confirmed commit is on the last primary and, if there are other
 // members, on one of them. All lists are sorted by node.
 struct sync_set {
@@ -47,6 +64,8 @@ struct sync_set {
   log_index question{};              // since when no instance may be promoted; 0: one may be
   std::vector<position> positions{}; // the results for this question
   std::vector<lag> lags{};           // of the replicas that follow the primary
+  log_index last_break{};            // the last promotion that was not shown to keep all confirmed commits
+  std::vector<copy_state> copies{};  // of the instances that have something to say
   bool operator==(const sync_set&) const = default;
 };
 
@@ -66,7 +85,7 @@ struct position_report {
 struct report {
   resource_name resource{};
   std::uint32_t ordinal = 0;
-  std::variant<primary_report, position_report> what{};
+  std::variant<primary_report, position_report, copy_state> what{};
   bool operator==(const report&) const = default;
 };
 

@@ -21,6 +21,14 @@ struct Lag {
   unit @2 :Text $max(32);
 }
 
+struct CopyState {
+  node @0 :Text $max(63);
+  activity @1 :Text $max(32);
+  percent :union { unset @2 :Void; value @3 :UInt32; }
+  obstacle @4 :Text $max(1024);
+  kept @5 :List(Text) $max(256) $maxItems(16);
+}
+
 struct SyncSet {
   resource @0 :Text $min(1) $max(63);
   isInvalid @1 :Bool;
@@ -33,6 +41,8 @@ struct SyncSet {
   question @8 :UInt64;
   positions @9 :List(Position) $maxItems(2048);
   lags @10 :List(Lag) $maxItems(2048);
+  lastBreak @11 :UInt64;
+  copies @12 :List(CopyState) $maxItems(2048);
 }
 
 struct PrimaryReport {
@@ -56,6 +66,7 @@ struct Report {
     union {
       primary @0 :PrimaryReport;
       position @1 :PositionReport;
+      copy @2 :CopyState;
     }
   }
 }

@@ -77,8 +77,9 @@ def test_check_warns_of_unmet_needs(folder, agents, agent, more, keys):
 
 def test_recipes_and_examples_meet_the_needs(folder):
     texts = [path.read_text() for path in sorted((SOURCE / "conf/examples").glob("*.toml"))]
-    for name in ("galera", "mariadb", "postgresql", "postgresql-paf", "rabbitmq-cluster", "redis", "virtual-machines"):
+    for name in ("galera", "mariadb", "rabbitmq-cluster", "redis", "virtual-machines"):
         texts.append(HEAD + manual.page_blocks(SOURCE / f"docs/recipes/{name}.md", "Set up")[0])
+    texts += [HEAD + manual.blocks("postgresql-imported", agent)[0] for agent in ("pgsql", "PAF")]
     for text in texts:
         keys = resource_keys(diagnostics(folder, text, AGENTS, HEARTBEAT.parent))
         assert [key for key in keys if {"clone", "promotable", "migrate"} & set(key.split("."))] == [], text

@@ -1,66 +1,16 @@
-"""MariaDB and Redis as in docs/recipes, with replicas that lag or are missing, while a client records its writes."""
-import contextlib
-import os
-import time
-
+"""The databases of docs/recipes with replicas that lag or are missing, while a client records its writes."""
 import pytest
 
-from lab import network
-from project import BIN
-from services import advice, machines, manager, trial
+from services import machines
 from services.mariadb import Mariadb
+from services.postgresql import Postgresql
 from services.redis import Redis
+from services.scenarios import (assert_recovers, assert_waits_for, await_backlog, await_members, await_primary, roles,
+                                running)
 from services.trial import wait
 
 pytestmark = pytest.mark.slow
-both = pytest.mark.parametrize("kind", [Mariadb, Redis])
-
-
-@contextlib.contextmanager
-def running(service):
-    if reason := network.check_possible() or (not os.path.exists(service.needs[0]) and f"needs {service.needs[0]}"):
-        pytest.skip(reason)
-    with trial.of(service, manager.Troupe, BIN) as t:
-        try:
-            yield t
-        except AssertionError:
-            print(t.manager.story())
-            raise
-
-
-def roles(t):
-    primary = t.serving()
-    return primary, *(n for n in t.c if n is not primary)
-
-
-def await_members(t, *nodes):
-    names = sorted(n.name for n in nodes)
-    wait(f"the synchronous set is {names}", lambda: t.service.members(t.c.up()[0]) == names)
-
-
-def await_primary(t, *nodes):
-    names = [n.name for n in nodes]
-    wait(f"the primary is one of {names}", lambda: t.service.record(nodes[0])["primary"] in names)
-
-
-def await_backlog(t, stale, primary):
-    since = time.monotonic()
-    wait(f"{stale.name} lacks confirmed writes",
-         lambda: t.service.backlog(stale, primary, t.client.acknowledged(since)) >= trial.ENOUGH)
-
-
-def assert_waits_for(t, node):
-    wait(f"status names {node.name}", lambda: advice.asks_back(t.status(), node))
-    assert not t.primary.nodes()
-
-
-def assert_recovers(t):
-    """With all nodes back, and without a command, the copies become equal and have each confirmed write."""
-    t.become_whole()
-    confirmed, nodes = t.client.acknowledged(), list(t.c)
-    wait("no confirmed write is missing", lambda: not t.service.lost(nodes, confirmed))
-    wait("the copies are equal", lambda: not t.service.difference(nodes, max(confirmed)))
-    assert not (t.by_hand or t.primary.twice or t.address.twice)
+each_service = pytest.mark.parametrize("kind", [Postgresql, Mariadb, Redis])
 
 
 # Each event takes the role from the primary, and returns what undoes its request.
@@ -89,7 +39,8 @@ def switchover(t, primary, current):
     primary.order("switchover", t.service.resource, current.name)
 
 
-@pytest.mark.parametrize("kind, lag", [(Mariadb, "disconnected"), (Mariadb, "slow_to_apply"), (Redis, "disconnected")])
+@pytest.mark.parametrize("kind, lag", [(Postgresql, "disconnected"), (Postgresql, "slow_to_apply"),
+                                       (Mariadb, "disconnected"), (Mariadb, "slow_to_apply"), (Redis, "disconnected")])
 @pytest.mark.parametrize("event", [power, reboot, standby, move, switchover])
 def test_either_replica_lags(kind, lag, event):
     with running(kind()) as t:
@@ -106,7 +57,7 @@ def test_either_replica_lags(kind, lag, event):
             assert_recovers(t)
 
 
-@both
+@each_service
 def test_a_move_to_a_replica_that_lags_loses_nothing(kind):
     with running(kind()) as t:
         primary, stale, _ = roles(t)
@@ -119,7 +70,7 @@ def test_a_move_to_a_replica_that_lags_loses_nothing(kind):
         assert_recovers(t)
 
 
-@both
+@each_service
 def test_the_only_complete_replica_fails_and_then_the_primary(kind):
     with running(kind()) as t:
         primary, stale, current = roles(t)
@@ -129,11 +80,14 @@ def test_the_only_complete_replica_fails_and_then_the_primary(kind):
             primary.machine.crash()
         current.machine.boot()
         wait("its server runs", lambda: t.service.is_running(current))
-        assert_waits_for(t, primary)
+        if kind is Postgresql:  # its replicas keep what they have acknowledged
+            await_primary(t, current)
+        else:
+            assert_waits_for(t, primary)
         assert_recovers(t)
 
 
-@both
+@each_service
 def test_a_replica_left_earlier(kind):
     with running(kind()) as t:
         primary, left, last = roles(t)
@@ -147,21 +101,21 @@ def test_a_replica_left_earlier(kind):
         assert_recovers(t)
 
 
-@both
+@each_service
 def test_nobody_replaces_a_primary_that_was_alone(kind):
     with running(kind()) as t:
         primary, *replicas = roles(t)
         with t.service.disconnected(replicas[0], primary), t.service.disconnected(replicas[1], primary):
             await_members(t, primary)
             wait("status warns", lambda: t.status().of_kind("primary-alone"))
-            if kind is Mariadb:  # a client of Redis waits for a replica itself
+            if kind is not Redis:  # a client of Redis waits for a replica itself
                 t.writes()
             primary.machine.crash()
         assert_waits_for(t, primary)
         assert_recovers(t)
 
 
-@both
+@each_service
 def test_the_new_primary_fails_just_after_its_promotion(kind):
     with running(kind()) as t:
         primary, stale, current = roles(t)
@@ -176,10 +130,11 @@ def test_the_new_primary_fails_just_after_its_promotion(kind):
         assert_recovers(t)
 
 
-def test_a_commit_that_waits_does_not_hold_up_a_standby():
-    with running(Mariadb()) as t:
+@pytest.mark.parametrize("kind", [Postgresql, Mariadb])
+def test_a_commit_that_waits_does_not_hold_up_a_standby(kind):
+    with running(kind()) as t:
         primary, *replicas = roles(t)
-        primary.order("set", "resource.mariadb.params.min_copies", "2", "--yes", "--settle")
+        primary.order("set", f"resource.{t.service.resource}.params.min_copies", "2", "--yes", "--settle")
         assert roles(t)[0] is primary
         with t.service.disconnected(replicas[0], primary), t.service.disconnected(replicas[1], primary):
             t.service.write_alone(primary)

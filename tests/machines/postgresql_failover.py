@@ -10,7 +10,7 @@ from project import BIN
 from services import faults, machines, manager, trial
 from services.paf import Paf
 from services.postgres import Postgres
-from services.postgresql import Postgresql
+from services.pgsql import Pgsql
 from services.service import ADDRESS
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(not os.path.exists(Postgres.needs[0]), reason="needs postgresql")]
@@ -57,13 +57,13 @@ def test_a_diverged_server_confirms_no_commit(t):
     assert service.lost([primary], t.client.acknowledged()) == set()
 
 
-@pytest.mark.parametrize("kind, missing", [(Postgresql, "recipe_is_installed"), (Paf, "leave_fork")])
+@pytest.mark.parametrize("kind, missing", [(Pgsql, "recipe_is_installed"), (Paf, "leave_fork")])
 @pytest.mark.parametrize("first_skipped", ["CREATE", "ALTER"])
 def test_no_server_is_promoted_without_the_sql_of_the_recipe(kind, missing, first_skipped):
     if reason := network.check_possible():
         pytest.skip(reason)
     service = kind()
-    service.files[2] = "SELECT 1;\n" + service.files[2][:service.files[2].index(first_skipped)]
+    service.sql = "SELECT 1;\n" + service.sql[:service.sql.index(first_skipped)]
     with trial.configured(service, manager.Troupe, BIN) as c:
         trial.wait("status names what is missing", lambda: missing in c["n1"].troupe("status").out)
         assert not any(machines.has_address(n, ADDRESS) or service.is_only_primary(n) for n in c)
@@ -93,7 +93,7 @@ def test_a_lagging_replica_is_not_promoted_while_the_other_is_stopped(t):
     assert t.service.lost([t.serving()], t.client.acknowledged()) == set()
 
 
-@pytest.mark.parametrize("t", [Postgresql], indirect=True)
+@pytest.mark.parametrize("t", [Pgsql], indirect=True)
 def test_a_new_synchronous_replica_is_not_promoted_before_it_has_caught_up(t):
     service, old = t.service, t.serving()
     complete = t.successor(old)

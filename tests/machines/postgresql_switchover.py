@@ -11,7 +11,7 @@ from project import BIN
 from services import machines, manager, trial
 from services.paf import Paf
 from services.postgres import Postgres
-from services.postgresql import Postgresql
+from services.pgsql import Pgsql
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(not os.path.exists(Postgres.needs[0]), reason="needs postgresql")]
 
@@ -84,7 +84,7 @@ def assert_nothing_lost(t):
     assert t.serving().status()["cluster"]["directives"] == []
 
 
-@pytest.mark.parametrize("service", [Paf, Postgresql])
+@pytest.mark.parametrize("service", [Paf, Pgsql])
 def test_a_replica_with_delayed_replay_takes_over_all_writes(service):
     with running(service()) as t:
         source, target = t.serving(), replicas(t)[0]
@@ -97,7 +97,7 @@ def test_a_replica_with_delayed_replay_takes_over_all_writes(service):
 
 
 def test_the_asynchronous_replica_is_refused():
-    with running(Postgresql()) as t:
+    with running(Pgsql()) as t:
         source = t.serving()
         assert switchover(t, "--to", replicas(t)[1].name)["kind"] == "replica-behind"
         assert_nothing_lost(t)

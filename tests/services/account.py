@@ -1,7 +1,7 @@
 """Checks Troupe's account of one case against what the client and the alert recipient saw."""
 import time
 import tomllib
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from . import alert_rules, downtime
 from .manager import Troupe
@@ -23,9 +23,9 @@ class Account(NamedTuple):
     problems: list[str]
 
 
-def monitor_interval(service: Service) -> float:
+def monitor_interval(service: Service, node: Any) -> float:
     """In seconds, for the instance that serves the client."""
-    monitors = tomllib.loads(service.resources)["resource"][service.resource]["monitor"]
+    monitors = tomllib.loads(service.resources or node.order("config").out)["resource"][service.resource]["monitor"]
     serving = [m for m in monitors if m.get("role") != "started"] if isinstance(monitors, list) else [monitors]
     return min(float(m["interval"].removesuffix("s")) for m in serving)
 
@@ -70,8 +70,8 @@ class Witness:
         """Call it when the service is whole again. `hit`: the name of the node that had the address."""
         service, gaps, records = self.t.service, self.gaps(), self.records()
         served = [o for o in records if [r["name"] for r in o["resources"]] != [service.guard]]
-        comparisons, problems = downtime.judge(gaps, self.records_before, served, monitor_interval(service) + 1,
-                                               service.own_timeout)
+        tolerance = monitor_interval(service, self.t.c.up()[0]) + 1
+        comparisons, problems = downtime.judge(gaps, self.records_before, served, tolerance, service.own_timeout)
         notes = [c.explained for c in comparisons if c.explained]
         messages, unended, lasting = self.await_ends(records)
         problems += alert_rules.misreported_outages(messages, records) + alert_rules.out_of_order(messages)

@@ -16,7 +16,7 @@ class Manager(abc.ABC):
         self.c = c
 
     @abc.abstractmethod
-    def form(self, resources: str) -> None:
+    def form(self, resources: str, witnesses: tuple[str, ...] = ()) -> None:
         """Switches the machines on. `resources` is their part of cluster.toml. What is fenced stays off: a real machine
         is not back within a second either."""
 
@@ -53,11 +53,15 @@ class Troupe(Manager):
         super().__init__(c)
         self.recipient = Recipient(c.folder)
 
-    def form(self, resources: str) -> None:
+    def form(self, resources: str, witnesses: tuple[str, ...] = ()) -> None:
         c = self.c
-        fencing = (f'[fence.power]\nagent = "fence_pid"\ntargets = {cluster.toml(list(c.nodes))}\naction = "off"\n'
+        targets = [name for name in c.nodes if name not in witnesses]
+        fencing = (f'[fence.power]\nagent = "fence_pid"\ntargets = {cluster.toml(targets)}\naction = "off"\n'
                    f'params = {{ switch = {cluster.toml(c.power.path)} }}\n')
-        c.form(c.config(self.recipient.config() + resources, fencing=fencing, late_margin="1s"))
+        config = c.config(self.recipient.config() + resources, fencing=fencing, late_margin="1s")
+        for name in witnesses:
+            config.write_text(config.read_text().replace(f"[node.{name}]\n", f"[node.{name}]\nwitness = true\n"))
+        c.form(config)
 
     def holders(self, node: Any) -> dict[str, list[str]]:
         return self.c.holders(node) or {}

@@ -16,10 +16,10 @@ def page_blocks(page: pathlib.Path, heading: str) -> list[str]:
             for block in re.findall(r"^\n((?:    .*\n|\n(?=    ))+)", found[1], re.M)]
 
 
-def blocks(recipe: str) -> list[str]:
+def blocks(recipe: str, heading: str = "Set up") -> list[str]:
     """The blocks of a page in docs/recipes, with the addresses of the lab's network."""
     return [block.replace("10.0.0.", network.Switch.PREFIX)
-            for block in page_blocks(RECIPES / f"{recipe}.md", "Set up")]
+            for block in page_blocks(RECIPES / f"{recipe}.md", heading)]
 
 
 def join_command(block: str, printed: str) -> str:

@@ -44,10 +44,10 @@ def is_installed() -> bool:
 
 def why_not(resources: str) -> str:
     """Why it cannot run these; empty: it can."""
+    if not resources or "by-position" in resources:
+        return "Pacemaker does not promote by position"
     if any("check" in each for each in tomllib.loads(resources)["resource"].values()):
         return "Pacemaker has no equivalent of `check`"
-    if "by-position" in resources:
-        return "Pacemaker does not promote by position"
     if '"ocf:heartbeat:pgsql"' in resources and " 2.1.5" in machines.say(NEEDS[0], "--version"):
         return "the agent's start never ends, because crm_attribute 2.1.5 takes `-v -INFINITY` for options"
     return ""
@@ -57,7 +57,7 @@ class Pacemaker(Manager):
     name = "Pacemaker"
     folders = {"/etc/corosync": "root", "/var/lib/corosync": "root", HOME: "hacluster"}
 
-    def form(self, resources: str) -> None:
+    def form(self, resources: str, witnesses: tuple[str, ...] = ()) -> None:
         c = self.c
         members = "".join(f"  node {{\n    name: {n.name}\n    nodeid: {i}\n    ring0_addr: {n.cable.host}\n  }}\n"
                           for i, n in enumerate(c, 1))

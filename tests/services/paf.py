@@ -12,12 +12,13 @@ INSTALLED = pathlib.Path("/usr/lib/ocf/resource.d/heartbeat/pgsqlms")
 
 
 class Paf(Postgres):
-    page, resource = "postgresql-paf", "pgsqlms"
+    heading, resource = "PAF", "pgsqlms"
     guard = "two-servers"
     left_out: dict[str, str] = {}
 
     def __init__(self) -> None:
         super().__init__()
+        self.sql = self.files[2]
         self.unpacked = tempfile.TemporaryDirectory(prefix="troupe-paf-")
 
     def agents(self) -> list[str]:
@@ -31,7 +32,7 @@ class Paf(Postgres):
         return [str(folder / "files/usr/lib/ocf/resource.d")]
 
     def prepare(self, c: Any) -> None:
-        self.install(c, postgres=self.files[2])
+        self.install(c, self.files[0], postgres=self.sql)
         for n in c:
             machines.disk(n, f"{HOME}/node.conf").write_text(self.files[1].replace("name=n1", f"name={n.name}"))
 

@@ -1,6 +1,7 @@
-"""What both agents of PostgreSQL have in common: the server, its table, its client, and a new copy of the data."""
+"""What the agents of PostgreSQL have in common: the server, its table, its client, and a new copy of the data."""
 import contextlib
 import glob
+import pathlib
 import shutil
 from typing import Any, Iterator
 
@@ -20,7 +21,9 @@ SMALL = "shared_buffers = 16MB\nlogging_collector = on\n"
 
 
 class Postgres(Service):
+    page = "postgresql-imported"
     program = "postgres"
+    data = f"{HOME}/data"
     needs = [f"{BIN}/postgres"]
     folders = {HOME: "postgres"}
     replication_port = 5432
@@ -30,16 +33,19 @@ class Postgres(Service):
         super().__init__()
         self.resources = self.resources.replace("/usr/lib/postgresql/15/bin", BIN)
 
-    def install(self, c: Any, **scripts: str) -> None:
+    def file(self, node: Any, path: str) -> pathlib.Path:
+        return machines.disk(node, path)
+
+    def install(self, c: Any, settings: str, **scripts: str) -> None:
         """Copies of one database cluster. `scripts`: SQL for each database."""
         first, *others = (machines.disk(n, f"{HOME}/data") for n in c)
         machines.say(*AS_OWNER, f"{BIN}/initdb", "--no-sync", "--locale=C", "--wal-segsize=1", str(first))
-        _, _, access, _, replica, passwords = manual.blocks("postgresql")
+        common, access, replica, passwords = manual.blocks(self.page, "Both agents")
         for database, sql in [("postgres", TABLE + replica), *scripts.items()]:
             machines.say(*AS_OWNER, f"{BIN}/postgres", "--single", "-j", "-c", "exit_on_error=on", "-D", str(first),
                          database, text=sql)
         (first / "pg_hba.conf").write_text(access)
-        (first / "postgresql.conf").write_text(self.files[0] + SMALL)
+        (first / "postgresql.conf").write_text(common + settings + SMALL)
         for other in others:
             machines.say("cp", "-a", str(first), str(other))
         for n in c:
@@ -78,7 +84,7 @@ class Postgres(Service):
     @contextlib.contextmanager
     def setting(self, node: Any, name: str, value: str) -> Iterator[None]:
         """The server may be down at the end."""
-        changes = machines.disk(node, f"{HOME}/data/postgresql.auto.conf")
+        changes = self.file(node, f"{self.data}/postgresql.auto.conf")
         before = changes.read_text()
         changes.write_text(f"{before}{name} = '{value}'\n")
         assert self.ask(node, "SELECT pg_reload_conf()")

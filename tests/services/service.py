@@ -14,7 +14,11 @@ PASSWORD = "CHANGE-ME"                   # as the recipes print it
 
 class Service(abc.ABC):
     page: str                          # its recipe in docs/recipes
+    heading = "Set up"                 # of the section with its blocks
     resource: str                      # its name there
+    address = "address"                # and that of its virtual IP
+    nodes: tuple[str, ...] = ("n1", "n2", "n3")
+    witnesses: tuple[str, ...] = ()
     program: str                       # the processes that are killed, or hang
     needs: list[str]                   # files of its packages
     folders: dict[str, str]            # that each machine has of its own, with their owners
@@ -26,7 +30,7 @@ class Service(abc.ABC):
     manager: Manager                   # once its machines are there
 
     def __init__(self) -> None:
-        self.resources, *self.files = manual.blocks(self.page)
+        self.resources, *self.files = manual.blocks(self.page, self.heading)
 
     def agents(self) -> list[str]:
         """Folders of agents that are not installed."""
@@ -38,6 +42,14 @@ class Service(abc.ABC):
 
     def begin(self, c: Any) -> None:
         """What is said once, when the cluster is formed."""
+
+    def logs(self, c: Any) -> str:
+        """For a test that has failed."""
+        return ""
+
+    def load(self) -> contextlib.AbstractContextManager[None]:
+        """Other clients, which keep the service busy."""
+        return contextlib.nullcontext()
 
     @abc.abstractmethod
     def write(self, number: int) -> bool:

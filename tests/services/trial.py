@@ -38,6 +38,7 @@ class Cause(NamedTuple):
 class Trial:
     def __init__(self, c: Any, service: Service) -> None:
         self.c, self.service, self.manager = c, service, service.manager
+        self.nodes = [c[name] for name in service.nodes]
         self.client = Writer(service.write)
         self.address = Watch(c, lambda n: machines.has_address(n, ADDRESS), 0.05)
         self.primary = Watch(c, service.is_only_primary, 1.0)
@@ -58,7 +59,7 @@ class Trial:
         plan = ("plan", "--fail", primary.name, "--json")
         wait("the mass-loss brake has forgotten the earlier faults", lambda: primary.troupe(*plan).status == 0)
         steps = primary.order(*plan).json["steps"]
-        names = [s["node"] for wanted in ((self.service.resource, "promote"), ("address", "start"))
+        names = [s["node"] for wanted in ((self.service.resource, "promote"), (self.service.address, "start"))
                  for s in steps if (s.get("resource"), s.get("action")) == wanted]
         return self.c[names[0]] if names else next(n for n in self.c if n is not primary)
 
@@ -89,8 +90,8 @@ class Trial:
     def is_at_rest(self, nodes: list[Any]) -> bool:
         """The manager has nothing more to do, and the service agrees."""
         held = self.manager.holders(nodes[0])
-        return (held.get(self.service.resource) == [n.name for n in nodes] and len(held.get("address", [])) == 1
-                and self.service.is_whole(nodes))
+        return (held.get(self.service.resource) == [n.name for n in nodes]
+                and len(held.get(self.service.address, [])) == 1 and self.service.is_whole(nodes))
 
     def become_whole(self) -> None:
         """Machines that are off are switched on."""
@@ -100,7 +101,7 @@ class Trial:
                     self.did(self.service.before_boot(self.c, n))
                     n.machine.boot()
             self.did(self.mend())
-            return self.is_at_rest(list(self.c))
+            return self.is_at_rest(self.nodes)
 
         wait("the service is whole", so)
         self.writes(self.mend)
@@ -125,9 +126,10 @@ def enter(namespace: BinaryIO) -> None:
 
 
 @contextlib.contextmanager
-def lab(programs: pathlib.Path, agents: list[str]) -> Iterator[Any]:
+def lab(programs: pathlib.Path, agents: list[str], names: tuple[str, ...] = Service.nodes) -> Iterator[Any]:
     """Meanwhile we are on its network, and on no other."""
-    with cluster.Cluster(programs, switched=True, launcher=machines.launcher, resource_agents=agents) as c:
+    with cluster.Cluster(programs, switched=True, launcher=machines.launcher, resource_agents=agents,
+                         names=names) as c:
         # The client is at the switch, which would else change its hardware address with each cable.
         c.network.ip("link set br0 address 02:00:00:00:00:fa", f"addr add {network.Switch.PREFIX}250/24 dev br0")
         with open("/proc/thread-self/ns/net", "rb") as ours, open(f"/proc/{c.network.holder.pid}/ns/net", "rb") as its:
@@ -139,12 +141,18 @@ def lab(programs: pathlib.Path, agents: list[str]) -> Iterator[Any]:
 
 
 @contextlib.contextmanager
-def configured(service: Service, kind: type[Manager], programs: pathlib.Path) -> Iterator[Any]:
-    with lab(programs, service.agents()) as c:
+def formed(service: Service, kind: type[Manager], programs: pathlib.Path) -> Iterator[Any]:
+    with lab(programs, service.agents(), service.nodes + service.witnesses) as c:
         service.manager = kind(c)
         machines.install(c, {**service.folders, **kind.folders})
         service.prepare(c)
-        service.manager.form(service.resources)
+        service.manager.form(service.resources, service.witnesses)
+        yield c
+
+
+@contextlib.contextmanager
+def configured(service: Service, kind: type[Manager], programs: pathlib.Path) -> Iterator[Any]:
+    with formed(service, kind, programs) as c:
         service.begin(c)
         yield c
 
@@ -152,7 +160,7 @@ def configured(service: Service, kind: type[Manager], programs: pathlib.Path) ->
 @contextlib.contextmanager
 def of(service: Service, kind: type[Manager], programs: pathlib.Path) -> Iterator[Trial]:
     with configured(service, kind, programs) as c:
-        with contextlib.closing(Trial(c, service)) as t:
+        with service.load(), contextlib.closing(Trial(c, service)) as t:
             t.become_whole()
             assert not service.admits_strangers(), "the recipe's service answers without a password"
             if isinstance(service.manager, Troupe):

@@ -10,7 +10,7 @@ from .cluster import SOURCE
 
 BASE = ("systemd", "systemd-sysv", "dbus", "iproute2", "procps")
 PROGRAMS = {"troupe": "usr/bin", "trouped": "usr/sbin", "troupe-agent-commands": "usr/libexec/troupe",
-            "troupe-run-command": "usr/libexec/troupe"}
+            "troupe-run-command": "usr/libexec/troupe", "troupe-postgresql": "usr/libexec/troupe"}
 
 
 def write(root: pathlib.Path, name: str, text: str, mode: int = 0o644) -> None:

@@ -34,6 +34,26 @@ void add_services(const console::cluster_status& c, collector& to) {
   }
 }
 
+void add_replicas(const console::cluster_status& c, collector& to) {
+  for (const auto& set : c.sync_sets)
+    for (const auto& node : set.instances) {
+      const labels of{{"node", node.text}, {"resource", set.resource.text}};
+      const auto copy = std::ranges::find(set.copies, node, &replication::copy_state::node);
+      if (copy != set.copies.end() && !copy->activity.empty())
+        to.add("troupe_replica_rebuild_ratio", "Progress from 0 to 1, while the agent repairs or copies a replica",
+               {{"activity", copy->activity}, {"node", node.text}, {"resource", set.resource.text}},
+               copy->percent.value_or(0) / 100.0);
+      if (node == set.primary || set.primary.empty()) continue;
+      const auto lag = std::ranges::find(set.lags, node, &replication::lag::node);
+      to.add("troupe_replica_synchronous", "1 if the replica follows the primary, and is in the synchronous set", of,
+             lag != set.lags.end() && std::ranges::binary_search(set.members, node) ? 1 : 0);
+      if (lag != set.lags.end())
+        to.add("troupe_replica_lag", "How far a replica that follows the primary is behind, in its agent's unit",
+               {{"node", node.text}, {"resource", set.resource.text}, {"unit", lag->unit}},
+               static_cast<double>(lag->behind));
+    }
+}
+
 void add_outages(const console::outage_list& all, collector& to) {
   for (const auto& r : all.resources) {
     to.add("troupe_resource_down", "1 during an outage of the resource, planned or not",
@@ -108,6 +128,7 @@ void add_own(const answers& of, collector& to) {
   to.add("troupe_info", "Cluster name, cluster level and node name; always 1",
          {{"cluster", c.name}, {"level", std::to_string(c.level)}, {"node", s.node.text}}, 1);
   to.add("troupe_log_index", "The last log entry that this node has applied", {}, static_cast<double>(c.index.value));
+  add_replicas(c, to);
   add_services(c, to);
   if (of.outages) add_outages(*of.outages, to);
   add_fencing(of, c, to);

@@ -31,7 +31,8 @@ DEFAULT = (
     "torture/seed-1",
 )
 
-SERVICES = ("web", "galera", "postgresql", "paf", "mariadb", "redis", "rabbitmq", "rabbitmq-mirrored", "examples")
+SERVICES = ("web", "galera", "postgresql", "pgsql", "paf", "mariadb", "redis", "rabbitmq", "rabbitmq-mirrored",
+            "examples")
 MIGRATIONS = ("move", "unreachable", "power", "group")
 OPENSTACK_FAULTS = ("power", "kill", "hang", "standby", "outage")
 STORAGE_STORIES = ("scsi", "gfs2", "drbd", "watchdog")

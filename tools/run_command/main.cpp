@@ -4,7 +4,8 @@
 #include "agents/ocf/secret_parameters.hpp"
 #include "messages/config/secret_reference.hpp"
 #include "messages/types/text.hpp"
-#include "tools/run_command/clock.hpp"
+#include "tools/agent_call/clock.hpp"
+#include "tools/agent_call/variables.hpp"
 #include "tools/run_command/copies.hpp"
 #include "tools/run_command/stop.hpp"
 #include "tools/run_command/supervisor.hpp"
@@ -19,25 +20,15 @@
 namespace troupe::run_command {
 
 using namespace std::chrono_literals;
+using agent_call::action_timeout, agent_call::variable;
 
 // An earlier exit is a failed start, so that the cluster tries another node and dependent resources do not start.
 constexpr duration shortest_run = 1s;
 constexpr duration longest_wait_for_exit_record = 3s;
 constexpr duration kill_margin = 5s; // between SIGKILL and the timeout of the action
 
-std::string variable(const char* name, const std::string& otherwise = {}) {
-  const char* value = std::getenv(name);
-  return value != nullptr && *value != '\0' ? value : otherwise;
-}
-
-duration action_timeout() {
-  constexpr duration by_hand = 60s;
-  const duration given = std::chrono::milliseconds{std::atoll(variable("OCF_RESKEY_CRM_meta_timeout").c_str())};
-  return given > 0s ? given : by_hand;
-}
-
 instant kill_time(duration timeout) {
-  return monotonic_now() + timeout - std::min(kill_margin, timeout / 2);
+  return agent_call::monotonic_now() + timeout - std::min(kill_margin, timeout / 2);
 }
 
 config::parameters given_parameters() {
@@ -93,8 +84,8 @@ answer monitor(const record& state) {
     return {code::generic, fmt::format("{} was killed, so the program's output is lost", supervisor_name)};
   }
   // The daemon calls as soon as the program has exited, which is before the supervisor has seen it.
-  wait_until(monotonic_now() + std::min(longest_wait_for_exit_record, action_timeout() / 2),
-             [&] { return !is_running(started.supervisor) || state.read_exit(); });
+  agent_call::wait_until(agent_call::monotonic_now() + std::min(longest_wait_for_exit_record, action_timeout() / 2),
+                         [&] { return !is_running(started.supervisor) || state.read_exit(); });
   const auto ended = state.read_exit();
   // Without its supervisor, children of the program may be running that only a stop of the cgroup finds.
   if (!ended) return {code::generic, "the program has ended, and its exit status is unknown"};
@@ -124,8 +115,8 @@ answer start(const std::string& resource, const record& state) {
     std::ignore = state.remove();
     return launched;
   }
-  wait_until(monotonic_now() + std::min(shortest_run, action_timeout() / 4),
-             [&] { return state.read_exit().has_value(); });
+  agent_call::wait_until(agent_call::monotonic_now() + std::min(shortest_run, action_timeout() / 4),
+                         [&] { return state.read_exit().has_value(); });
   auto result = monitor(state);
   if (result.is != code::success) result.is = code::generic;
   return result;

@@ -1,6 +1,5 @@
 # troupe-run-command: the actions of the agent ocf:troupe:command.
 run_command_sources += files(
-  'clock.cpp',
   'copies.cpp',
   'journal.cpp',
   'launch.cpp',

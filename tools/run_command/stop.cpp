@@ -1,7 +1,7 @@
 #include "tools/run_command/stop.hpp"
 
 #include "agents/plain_command/container_client.hpp"
-#include "tools/run_command/clock.hpp"
+#include "tools/agent_call/clock.hpp"
 
 #include <fmt/format.h>
 
@@ -56,19 +56,19 @@ result<void> end_processes(const processes& started, instant kill_at) {
     if (!left) return std::unexpected(left.error());
     if (left->empty()) return {};
     known = *left;
-    const auto now = monotonic_now();
+    const auto now = agent_call::monotonic_now();
     const bool kills = now >= kill_at;
     if (auto checked = kills ? check_no_container_client(known) : result<void>{}; !checked) return checked;
     // The supervisor blocks SIGTERM, and exits by itself when it has passed on the last output.
     const bool only_supervisor = known.size() == 1 && known.front().same_process(started.supervisor);
     if (!only_supervisor) std::erase_if(*left, [&](const auto& p) { return p.same_process(started.supervisor); });
     const auto are_gone = [&] { return std::ranges::none_of(*left, is_running); };
-    if (only_supervisor && wait_until(now + round_for_supervisor, are_gone)) return {};
+    if (only_supervisor && agent_call::wait_until(now + round_for_supervisor, are_gone)) return {};
     for (const auto& p : *left)
       if (is_running(p)) ::kill(p.pid, kills ? SIGKILL : SIGTERM);
     for (const auto& p : known)
       if (is_running(p)) ::kill(p.pid, SIGCONT);
-    if (!only_supervisor) wait_until(kills ? now + round_after_kill : kill_at, are_gone);
+    if (!only_supervisor) agent_call::wait_until(kills ? now + round_after_kill : kill_at, are_gone);
   }
 }
 

@@ -1,6 +1,6 @@
 #include "tools/run_command/supervisor.hpp"
 
-#include "tools/run_command/clock.hpp"
+#include "tools/agent_call/clock.hpp"
 #include "tools/run_command/output.hpp"
 
 #include <fmt/format.h>
@@ -108,7 +108,7 @@ public:
 private:
   ssize_t read_some() {
     const auto size = ::read(pipe_.get(), buffer_.data(), buffer_.size());
-    if (size > 0) output_.add({buffer_.data(), static_cast<std::size_t>(size)}, monotonic_now());
+    if (size > 0) output_.add({buffer_.data(), static_cast<std::size_t>(size)}, agent_call::monotonic_now());
     return size;
   }
 
@@ -117,7 +117,7 @@ private:
     int waiting = 0;
     ::ioctl(pipe_.get(), FIONREAD, &waiting);
     for (ssize_t left = waiting, size = 1; left > 0 && size > 0; left -= size) size = read_some();
-    output_.end_line(monotonic_now());
+    output_.end_line(agent_call::monotonic_now());
   }
 
   // Returns whether a child is left.

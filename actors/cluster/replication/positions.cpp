@@ -60,6 +60,10 @@ const replication::lag* lag_of(const replication::sync_set& set, const node_name
   return position_detail::find_of(set.lags, node);
 }
 
+const replication::copy_state* copy_state_of(const replication::sync_set& set, const node_name& node) {
+  return position_detail::find_of(set.copies, node);
+}
+
 bool is_member(const replication::sync_set& set, const node_name& node) {
   return std::ranges::binary_search(set.members, node);
 }

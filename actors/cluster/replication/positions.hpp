@@ -12,6 +12,7 @@ const replication::sync_set* sync_set_of(const state& s, const resource_name& re
 // Null if the node has no result.
 const replication::position* position_of(const replication::sync_set& set, const node_name& node);
 const replication::lag* lag_of(const replication::sync_set& set, const node_name& node);
+[[nodiscard]] const replication::copy_state* copy_state_of(const replication::sync_set& set, const node_name& node);
 bool is_member(const replication::sync_set& set, const node_name& node);
 inline bool is_new(const replication::sync_set& set) {
   return set.promotion == log_index{} && !set.is_invalid;

@@ -21,6 +21,7 @@ void update_each(transaction& t, Change change) {
 }
 
 void begin_promotion(sync_set& set, const node_name& node, log_index at) {
+  if (set.promotion == log_index{}) set.last_break = at;
   set.is_invalid = false;
   set.promotion = set.generation = at;
   set.last_primary = node;
@@ -29,7 +30,8 @@ void begin_promotion(sync_set& set, const node_name& node, log_index at) {
 }
 
 void invalidate(sync_set& set, log_index at) {
-  set = {.resource = set.resource, .is_invalid = true, .instances = set.instances, .generation = at};
+  set = {
+      .resource = set.resource, .is_invalid = true, .instances = set.instances, .generation = at, .copies = set.copies};
 }
 
 // Any of these nodes may have the newest data of a new resource.
@@ -98,6 +100,7 @@ void follow_instances(const transaction& t, sync_set& set) {
   set.instances.assign(instances.begin(), instances.end());
   set.generation = t.at();
   std::erase_if(set.lags, [&](const auto& lag) { return !instances.contains(lag.node); });
+  std::erase_if(set.copies, [&](const auto& copy) { return !instances.contains(copy.node); });
 }
 
 void apply(const transaction& t, sync_set& set, const holder_key& key, const replication::primary_report& report) {
@@ -126,6 +129,13 @@ void apply(const transaction&, sync_set& set, const holder_key& key, const repli
     set.positions.insert(at, result);
   else if (!at->is_answer())
     *at = result;
+}
+
+void apply(const transaction&, sync_set& set, const holder_key& key, replication::copy_state report) {
+  std::erase_if(set.copies, [&](const auto& copy) { return copy.node == key.node; });
+  report.node = key.node;
+  if (report != replication::copy_state{key.node})
+    set.copies.insert(std::ranges::lower_bound(set.copies, key.node, {}, &replication::copy_state::node), report);
 }
 
 } // namespace sync_set_detail
@@ -161,7 +171,10 @@ void apply_replication_report(transaction& t, const node_name& node, const repli
 }
 
 void make_only_member(transaction& t, const resource_name& resource, const node_name& node) {
-  t.update(sync_set_key{resource}, [&](auto& set) { sync_set_detail::begin_promotion(set, node, t.at()); });
+  t.update(sync_set_key{resource}, [&](auto& set) {
+    sync_set_detail::begin_promotion(set, node, t.at());
+    set.last_break = t.at();
+  });
 }
 
 void invalidate_sync_sets(transaction& t) {

@@ -114,6 +114,10 @@ resource_check::resource_check(const cluster::state& s, const eligibility& where
     plan_new_units(s.config().value, name.text.substr(new_units_prefix.size()));
     return;
   }
+  if (name.text.starts_with(new_resource_prefix)) {
+    plan_new_resource(here, name.text.substr(new_resource_prefix.size()));
+    return;
+  }
   const auto* r = where.definition(name);
   if (r == nullptr) {
     lines_.push_back({check_kind::agent, check_result::unchecked, {}, "the resource is no longer configured"});
@@ -168,6 +172,18 @@ void resource_check::plan_new_units(const config::cluster& c, const std::string&
   for (std::string unit; names >> unit;) scope.exclusive.insert(unit), scope.covered.insert(unit);
   survey_.emplace(std::move(scope));
   continue_survey();
+}
+
+void resource_check::plan_new_resource(const resource::agent_place& here, const std::string& description) {
+  config::resource r;
+  r.name.text = "new";
+  r.agent = {"ocf", "troupe", {}};
+  r.start_timeout = longest_check_call;
+  std::istringstream lines(description);
+  std::getline(lines, r.agent.type);
+  for (std::string name, value; std::getline(lines, name, '=') && std::getline(lines, value);)
+    if (config::secret_in(value).empty()) r.params[name] = value;
+  plan_drill(here, {{}, std::make_shared<config::resource>(std::move(r)), {}}, false);
 }
 
 void resource_check::plan_drill(const resource::agent_place& here, const resource::blueprint& how, bool is_held) {

@@ -20,6 +20,10 @@ inline constexpr duration longest_check_call = std::chrono::seconds{60};
 // is a failed line. If it has an item, it does not apply when that unit becomes a resource too.
 inline constexpr std::string_view new_units_prefix = "systemd:";
 
+// The same for a resource with one of Troupe's own agents: this prefix and the agent's type, then a line NAME=VALUE for
+// each parameter. The agent's `validate-all` decides.
+inline constexpr std::string_view new_resource_prefix = "ocf:troupe:";
+
 // One line for each secret that the parameters refer to.
 std::vector<check_line> check_secrets(const cluster::state& s, const node_name& node, const config::parameters& params);
 
@@ -58,6 +62,7 @@ private:
   void judge_user_program(const step& done, const agents::outcome& how);
   void judge_unit(const step& done, const agents::outcome& how);
   void plan_new_units(const config::cluster& c, const std::string& units);
+  void plan_new_resource(const resource::agent_place& here, const std::string& description);
   void continue_survey();
   void judge_probe(const step& done, const agents::outcome& how);
   void add_dependent(check_line line);

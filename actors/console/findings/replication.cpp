@@ -139,9 +139,26 @@ finding unproven(const cluster::state& s, const sync_set& set) {
 void add_replica_findings(std::vector<finding>& out, const cluster::state& s, const sync_set& set) {
   if (set.members.size() == 1 && cluster::standing_of(s, set.resource)->may.max > 1)
     add(out, {.kind = finding_kind::primary_alone, .node = set.primary, .resource = set.resource});
-  for (const auto& node : set.instances)
-    if (node != set.primary && cluster::has_healthy_instance(s, set, node) && cluster::lag_of(set, node) == nullptr)
+  for (const auto& node : set.instances) {
+    const auto* copy = cluster::copy_state_of(set, node);
+    const bool is_explained = copy != nullptr && (!copy->activity.empty() || !copy->obstacle.empty());
+    if (node != set.primary && cluster::has_healthy_instance(s, set, node) && cluster::lag_of(set, node) == nullptr &&
+        !is_explained)
       add(out, {.kind = finding_kind::replica_disconnected, .node = node, .resource = set.resource});
+  }
+}
+
+void add_copy_findings(std::vector<finding>& out, const cluster::state& s, const sync_set& set) {
+  for (const auto& copy : set.copies) {
+    const auto say = [&](finding_kind kind, const std::string& cause) {
+      if (!cause.empty()) add(out, {.kind = kind, .node = copy.node, .resource = set.resource, .cause = cause});
+    };
+    if (!cluster::has_healthy_instance(s, set, copy.node)) continue;
+    say(finding_kind::replica_rebuilding, activity_text(copy));
+    if (set.primary.empty() || cluster::acting_session(s, set.primary))
+      say(finding_kind::replica_blocked, copy.obstacle);
+    say(finding_kind::data_kept, join_names(copy.kept));
+  }
 }
 
 } // namespace sync_set_findings
@@ -153,6 +170,7 @@ void add_sync_sets(cluster_status& out, const cluster::state& s) {
     if (out.sync_sets.size() < max_shown_sync_sets) out.sync_sets.push_back(*set);
     if (!set->primary.empty() && cluster::acting_session(s, set->primary))
       sync_set_findings::add_replica_findings(out.findings, s, *set);
+    sync_set_findings::add_copy_findings(out.findings, s, *set);
     const bool any_complete = std::ranges::any_of(set->instances, [&](const node_name& node) {
       return cluster::has_healthy_instance(s, *set, node) && cluster::is_candidate(s, *set, node);
     });

@@ -60,4 +60,18 @@ TEST_CASE("status warns of a primary that is alone, and of a replica that does n
   CHECK(c.found(finding_kind::primary_alone).value().node == node_name{"n1"});
 }
 
+TEST_CASE("status says what a replica does with its data, until its instance is gone") {
+  scene c;
+  c.request("n1", {"n1", "n2"});
+  const auto says = [&](replication::copy_state state) { c.report("n3", {replication::report{c.db, 0, state}}); };
+  says({.activity = "copying", .percent = 40, .kept = {"/data.kept-7"}});
+  CHECK(c.found(finding_kind::replica_rebuilding).value().what == "db on n3 is copying 40%");
+  CHECK(c.found(finding_kind::data_kept).value().what == "n3 keeps earlier data of db in /data.kept-7");
+  CHECK_FALSE(c.found(finding_kind::replica_disconnected));
+  says({.obstacle = "the disk is full"});
+  CHECK(c.found(finding_kind::replica_blocked).value().cause == "the disk is full");
+  c.fence("n3");
+  CHECK(c.set().copies.empty());
+}
+
 } // namespace troupe::console::sync_set_findings_test

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "conf/validate/known_findings.hpp"
+#include "conf/validate/postgresql_changes.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/config/numbered.hpp"
 #include "messages/config/secret_reference.hpp"
@@ -18,6 +19,7 @@ std::string new_faults(const config::cluster* present, const config::cluster& ne
   std::erase_if(found, [](auto& f) { return f.level != conf::severity::error; });
   for (auto& f : conf::findings_of(conf::find_conflicts(next, traits, present)))
     if (f.level == conf::severity::error) found.push_back(std::move(f));
+  if (present != nullptr) found.append_range(conf::postgresql_changes(*present, next));
   std::string text;
   for (std::size_t i = 0; i < found.size(); ++i) {
     if (i == max_faults_told) return text + "\nand " + std::to_string(found.size() - i) + " more";

@@ -18,6 +18,7 @@
 #include "actors/scheduler/native/explain.hpp"
 #include "actors/supervisor/node_loss/fence_plan.hpp"
 #include "agents/ocf/exit_codes.hpp"
+#include "messages/replication/text.hpp"
 #include "messages/console/conflict_text.hpp"
 #include "messages/console/procedure_text.hpp"
 #include "messages/types/for_people.hpp"
@@ -228,6 +229,7 @@ private:
       say(instance_text(s_, r, each), {});
       if (!cluster::acting_session(s_, each.node) || d_.is_silent(each.node)) member(each.node);
     }
+    replicas(r);
     if (configured)
       assignment(r);
     else
@@ -276,6 +278,18 @@ private:
   void say(std::string sentence, log_index by) {
     if (out_.now.size() < max_rows) out_.now.push_back(cut(std::move(sentence), max_shown));
     back_.from(by);
+  }
+
+  void replicas(const resource_name& r) {
+    const auto* set = cluster::sync_set_of(s_, r);
+    if (set == nullptr) return;
+    for (const auto& node : set->instances) {
+      const auto* copy = cluster::copy_state_of(*set, node);
+      if (node != set->primary && !set->primary.empty())
+        say(fmt::format("Replica on {}: {}", node.text, replication::state_text(*set, node)), {});
+      if (copy != nullptr && !copy->obstacle.empty()) say(node.text + " cannot follow: " + copy->obstacle, {});
+      if (copy != nullptr && !copy->kept.empty()) say(node.text + " keeps earlier data in " + join_names(copy->kept), {});
+    }
   }
 
   // How the node is, said once; and the attempts to prove it dead.

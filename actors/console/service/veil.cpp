@@ -183,8 +183,10 @@ struct veil {
     if (!a.cluster) return;
     hide(a.cluster->halted);
     for (auto& each : a.cluster->outages) hide(each);
-    for (auto& set : a.cluster->sync_sets)
+    for (auto& set : a.cluster->sync_sets) {
       for (auto& each : set.positions) hide(each.error);
+      for (auto& each : set.copies) hide(each.obstacle);
+    }
     for (auto& m : a.cluster->members) hide(m.evidence);
     for (auto& f : a.cluster->failures) hide(f.note);
     for (auto& d : a.cluster->directives) {

@@ -20,10 +20,48 @@
 
 namespace troupe::cli {
 
+namespace catalog {
+
+// A node that has the address will keep it, so its answers are expected.
+int unless_address_in_use(const resource_command::options& o, const std::string& address, const std::string& interface,
+                          const work& then) {
+  constexpr duration question_limit = std::chrono::seconds{5};
+  const auto ip = config::parse_virtual_ip(address);
+  if (!ip || o.stopped) return then();
+  return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
+    if (!s.cluster || s.unled) return then();
+    return with_cluster_view(o, [&](const cluster_view& view) {
+      std::vector<check_job> jobs;
+      for (const auto& n : view.configuration.nodes)
+        if (!n.witness)
+          jobs.push_back({n.name, console::check_task::new_address, config::to_text(*ip), question_limit, interface});
+      return run_checks(o, view, jobs, [&](std::vector<check_report> reports) {
+        std::erase_if(reports, [](const auto& r) { return r.line.result != console::check_result::failed; });
+        std::set<node_name> holders;
+        for (const auto& r : reports)
+          if (r.line.kind == console::check_kind::probe) holders.insert(r.node);
+        std::erase_if(reports, [&](const check_report& r) {
+          return r.line.kind == console::check_kind::probe || (!holders.empty() && !holders.contains(r.node));
+        });
+        for (const auto& node : holders)
+          if (reports.empty() && !conf::resources_named(view.configuration, o.name))
+            fail(fmt::format("warning: {0} is already on {1}. Troupe adopts it, and removes it from {1} when it moves.",
+                             ip->ip, node.text));
+        if (reports.empty()) return then();
+        return fail(o, because(refusal_kind::invalid_argument, {{"resource", o.name}}),
+                    fmt::format("{} is in use: {}. Choose another address, or remove it from that machine. To add the "
+                                "resource first, use --stopped.",
+                                ip->ip, reports.front().line.detail));
+      });
+    });
+  });
+}
+
+} // namespace catalog
+
 namespace catalog::address_command {
 
 constexpr score preference{100}; // above the stickiness, so the address returns to the node
-constexpr duration question_limit = std::chrono::seconds{5};
 
 struct options : resource_command::options {
   std::optional<std::string> interface, prefer, interval, timeout;
@@ -95,40 +133,6 @@ void describe_pair_failover(const options& o, const config::cluster& c) {
   if (!is_configured_as_plain_pair(c)) fail(fmt::format("note: {}.", idle_pair_failover));
 }
 
-// A node that has the address will keep it, so its answers are expected.
-int unless_in_use(const options& o, const std::function<int()>& then) {
-  const auto ip = config::parse_virtual_ip(o.arguments.front());
-  if (!ip || o.stopped) return then();
-  return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
-    if (!s.cluster || s.unled) return then();
-    return with_cluster_view(o, [&](const cluster_view& view) {
-      std::vector<check_job> jobs;
-      for (const auto& n : view.configuration.nodes)
-        if (!n.witness)
-          jobs.push_back({n.name, console::check_task::new_address, config::to_text(*ip), question_limit,
-                          o.interface.value_or("")});
-      return run_checks(o, view, jobs, [&](std::vector<check_report> reports) {
-        std::erase_if(reports, [](const auto& r) { return r.line.result != console::check_result::failed; });
-        std::set<node_name> holders;
-        for (const auto& r : reports)
-          if (r.line.kind == console::check_kind::probe) holders.insert(r.node);
-        std::erase_if(reports, [&](const check_report& r) {
-          return r.line.kind == console::check_kind::probe || (!holders.empty() && !holders.contains(r.node));
-        });
-        for (const auto& node : holders)
-          if (reports.empty() && !conf::resources_named(view.configuration, o.name))
-            fail(fmt::format("warning: {0} is already on {1}. Troupe adopts it, and removes it from {1} when it moves.",
-                             ip->ip, node.text));
-        if (reports.empty()) return then();
-        return fail(o, because(refusal_kind::invalid_argument, {{"resource", o.name}}),
-                    fmt::format("{} is in use: {}. Choose another address, or remove it from that machine. To add the "
-                                "resource first, use --stopped.",
-                                ip->ip, reports.front().line.detail));
-      });
-    });
-  });
-}
-
 int add(const options& o) {
   if (o.arguments.size() != 1)
     return fail(o, "`add` needs a name and one address, as in `troupe address add vip 10.0.0.200/24`", usage);
@@ -151,7 +155,8 @@ int add(const options& o) {
     const config::location preferred{r.name.text, node_name{*o.prefer}, preference};
     if (std::ranges::count(c.locations, preferred) == 0) c.locations.push_back(preferred);
   };
-  return unless_in_use(o, [&] { return resource_command::add(plain, amend); });
+  return unless_address_in_use(o, o.arguments.front(), o.interface.value_or(""),
+                               [&] { return resource_command::add(plain, amend); });
 }
 
 std::vector<std::string> address_names(const config::cluster& c) {

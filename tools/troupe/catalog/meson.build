@@ -16,6 +16,7 @@ command_sources += files(
   'installed_agents.cpp',
   'key_arguments.cpp',
   'listing.cpp',
+  'postgresql_command.cpp',
   'resource_command.cpp',
   'section_change.cpp',
   'section_states.cpp',

@@ -13,6 +13,7 @@
 #include "tools/troupe/catalog/advice.hpp"
 #include "tools/troupe/catalog/key_arguments.hpp"
 #include "tools/troupe/catalog/listing.hpp"
+#include "tools/troupe/catalog/postgresql_command.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/settling.hpp"
 
@@ -43,7 +44,6 @@ result<void> join_group(config::cluster& c, const options& o) {
   return {};
 }
 
-// `group` is the one that the resource has joined, or null.
 result<config::resource> new_resource(const options& o, config::parameters params, config::group* group,
                                       const console::agent_folders& folders) {
   auto agent = agent_to_add(o, folders, false);
@@ -193,6 +193,8 @@ void declare_group_options(CLI::App& sub, options& o) {
 struct command_options : options {
   std::optional<std::string> command, user, directory, open_files;
   std::vector<std::string> variables; // NAME=VALUE
+  std::optional<std::string> postgresql;
+  std::string address;
 };
 
 static void declare_command_options(CLI::App& sub, command_options& o) {
@@ -211,6 +213,19 @@ static void declare_command_options(CLI::App& sub, command_options& o) {
       ->group(add_only);
   sub.add_option("--open-files", o.open_files, "The limit of open files of the program or container")
       ->type_name("NUMBER")
+      ->group(add_only);
+}
+
+static void declare_postgresql_options(CLI::App& sub, command_options& o) {
+  auto* source =
+      sub.add_option("--postgresql", o.postgresql, "Replicate this node's PostgreSQL cluster, or data directory")
+          ->type_name("VERSION/NAME")
+          ->group(add_only);
+  for (const char* other : {"--command", "--env", "--open-files", "--group", "--clone", "--stopped"})
+    source->excludes(other);
+  sub.add_option("--address", o.address, "Add a virtual IP that follows the primary")
+      ->type_name("IP/PREFIX")
+      ->needs(source)
       ->group(add_only);
 }
 
@@ -262,6 +277,7 @@ static int add_with_agent(const command_options& o) {
 static int run(const command_options& o) {
   if (is_listing(o.action)) return list_sections(o, "resource", o.action, o.names());
   if (o.action != "add") return remove(o);
+  if (o.postgresql) return add_postgresql(o, *o.postgresql, o.address);
   return o.command ? add_command(o) : add_with_agent(o);
 }
 
@@ -273,8 +289,9 @@ void add_resource(CLI::App& troupe, work& chosen) {
   auto& sub = declare(troupe, "resource", "Add, list, show or remove a resource",
                       "  troupe resource add vip troupe:address ip=192.0.2.10/24 --group web\n"
                       "  troupe resource add site systemd:nginx --group web --set failure-threshold=3\n"
+                      "  troupe resource add db --postgresql 15/main --address 192.0.2.20/24\n"
                       "  troupe resource add cache ocf:troupe:redis --promotable\n"
-                      "  troupe resource add db ocf:heartbeat:mysql --secret test_passwd=db\n"
+                      "  troupe resource add sql ocf:heartbeat:mysql --secret test_passwd=sql\n"
                       "  troupe resource add worker --command '/usr/bin/worker -q mail' --user app\n"
                       "  troupe resource add shop ocf:troupe:container image=shop:3 --env MODE=live\n"
                       "  troupe resource list\n"
@@ -306,6 +323,7 @@ void add_resource(CLI::App& troupe, work& chosen) {
         auto interval = conf::parse_duration(text);
         return interval || text == "none" ? std::string() : interval.error().text;
       });
+  impl::declare_postgresql_options(sub, *o);
   catalog::finish_declaration(sub, o, chosen, [o] { return impl::run(*o); });
 }
 

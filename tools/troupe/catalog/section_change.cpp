@@ -43,9 +43,14 @@ std::vector<conf::finding> check_section(const section_options& o, const config:
   auto c = only_section(whole, kind, o.name);
   auto checked = o.no_agents ? agent_check{} : check_agents(c, folders);
   for (const auto& why : checked.not_checked) fail("not checked: " + why);
+  const auto is_set = [&](const std::string& secret) {
+    const auto attribute = std::string(config::secret_attribute) + secret;
+    return std::ranges::contains(o.restored.attributes, attribute, &command::attribute_item::name) ||
+           is_secret_set(o, c, secret);
+  };
   auto check_secrets = [&](const config::parameters& params) {
     for (const auto& [name, value] : params)
-      if (std::string secret(config::secret_in(value)); !secret.empty() && !is_secret_set(o, c, secret))
+      if (std::string secret(config::secret_in(value)); !secret.empty() && !is_set(secret))
         checked.found.push_back({conf::severity::warning,
                                  {kind, o.name, "params", name},
                                  "secret " + secret + " is not set",

@@ -1,6 +1,7 @@
 #include "tools/client/views/status/services_text.hpp"
 
 #include "agents/ocf/exit_codes.hpp"
+#include "messages/replication/text.hpp"
 #include "messages/types/for_people.hpp"
 #include "messages/types/text.hpp"
 #include "tools/client/views/colours.hpp"
@@ -175,8 +176,9 @@ bool is_synchronous(const replication::sync_set& set, const node_name& node) {
   return set.promotion != log_index{} && std::ranges::binary_search(set.members, node);
 }
 
-std::string lag_text(const replication::lag* lag) {
-  if (lag == nullptr) return "not replicating";
+std::string lag_text(const replication::sync_set& set, const node_name& node) {
+  const auto* lag = lag_on(set, node);
+  if (lag == nullptr) return replication::idle_text(set, node);
   return lag->behind == 0 ? "none" : fmt::format("{} {}", lag->behind, lag->unit);
 }
 
@@ -184,12 +186,18 @@ ordered_json instance_json(const replication::sync_set& set, const node_name& no
   const auto* lag = lag_on(set, node);
   const auto found = std::ranges::find(set.positions, node, &replication::position::node);
   const auto result = found == set.positions.end() ? replication::position{} : *found;
+  const auto said = std::ranges::find(set.copies, node, &replication::copy_state::node);
+  const auto copy = said == set.copies.end() ? replication::copy_state{} : *said;
   return {{"node", node.text},
           {"synchronous", is_synchronous(set, node)},
           {"lag", lag != nullptr ? ordered_json(lag->behind) : ordered_json()},
           {"lag_unit", text_or_null(lag != nullptr ? lag->unit : "")},
           {"position", result.value ? ordered_json(result.value.value()) : ordered_json()},
-          {"position_error", text_or_null(result.error)}};
+          {"position_error", text_or_null(result.error)},
+          {"activity", text_or_null(copy.activity)},
+          {"percent", copy.percent ? ordered_json(copy.percent.value()) : ordered_json()},
+          {"obstacle", text_or_null(copy.obstacle)},
+          {"kept", copy.kept}};
 }
 
 } // namespace replica_rows
@@ -205,7 +213,7 @@ std::string replicas_text(const console::cluster_status& c, const std::vector<se
     for (const auto& node : set.instances)
       if (node != set.primary)
         rows.push_back(
-            {set.resource.text, node.text, is_synchronous(set, node) ? "yes" : "no", lag_text(lag_on(set, node))});
+            {set.resource.text, node.text, is_synchronous(set, node) ? "yes" : "no", lag_text(set, node)});
   }
   return rows.size() == 1 ? "" : "\nReplicas\n" + table_of(rows, "  ", {});
 }

@@ -5,11 +5,11 @@
 
 #include <functional>
 
-namespace troupe::run_command {
+namespace troupe::agent_call {
 
 instant monotonic_now();
 
 // Polls until the condition holds or the deadline has passed. Returns whether it holds.
 bool wait_until(instant deadline, const std::function<bool()>& condition);
 
-} // namespace troupe::run_command
+} // namespace troupe::agent_call

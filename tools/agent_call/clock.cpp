@@ -1,8 +1,8 @@
-#include "tools/run_command/clock.hpp"
+#include "tools/agent_call/clock.hpp"
 
 #include <thread>
 
-namespace troupe::run_command {
+namespace troupe::agent_call {
 
 instant monotonic_now() {
   return instant{std::chrono::duration_cast<duration>(std::chrono::steady_clock::now().time_since_epoch())};
@@ -17,4 +17,4 @@ bool wait_until(instant deadline, const std::function<bool()>& condition) {
   return true;
 }
 
-} // namespace troupe::run_command
+} // namespace troupe::agent_call
