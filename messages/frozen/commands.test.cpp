@@ -277,6 +277,8 @@ TEST_CASE("level 13: the bytes of the commands for replicas") {
   const replication::report of_replica{db, 1, replication::position_report{log_index{2}, 0, "error"}};
   const notified failure{db, 1, log_index{2}, notice_stage::after, true};
   p.pin("f71323cf", report{.node = n1, .session = session, .number = 7, .items = {of_primary, of_replica, failure}});
+  const replication::report of_copy{db, 1, replication::copy_state{n1, "copying", 45, "obstacle", {"/kept"}}};
+  p.pin("0334f5fd", report{.node = n1, .session = session, .number = 7, .items = {of_copy}});
   CHECK_FALSE(can_encode(loss_accepted{db, n1}, oldest_level));
   CHECK_FALSE(can_encode(report{.node = n1, .session = session, .items = {of_replica}}, oldest_level));
   CHECK(can_encode(report{.node = n1, .session = session, .items = {failure}}, oldest_level));

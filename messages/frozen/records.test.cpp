@@ -353,6 +353,8 @@ TEST_CASE("level 13: the bytes of the records of replicas") {
          log_index{3},
          {{n1, 0, "error"}, {n2}},
          {{n2, 4, "rows"}}});
+  p.pin("4088f51f", sync_set_key{db},
+        {.resource = db, .last_break = log_index{6}, .copies = {{n1, "copying", 45, "obstacle", {"/kept"}}, {n2}}});
   p.pin("8a3a592d", replica_scores_key{db}, {db, {{n1, score{1}, true, score{2}}}});
   p.pin("a2a1ecbe", assignment_key{db}, {.unplaced_at = stamp{4s}});
   p.pin("22653fc9", double_run_key{db}, {n1, {n2}});

@@ -52,6 +52,11 @@ role_table::role_table(const console::node_status& s) {
     if (h.node == s.node && serves(h) && (is_current || h.observed))
       ready[h.resource] = {true, h.role == config::role::promoted};
 
+  for (const auto& set : c.sync_sets)
+    for (const auto& copy : set.copies)
+      if (copy.node == s.node && set.primary != s.node && !(copy.activity.empty() && copy.obstacle.empty()))
+        ready.erase(set.resource);
+
   std::map<std::string, roles_detail::group_tally> groups;
   for (const auto& service : c.services) {
     const auto& name = service.resource.text;

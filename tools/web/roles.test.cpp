@@ -37,6 +37,20 @@ TEST_CASE("role URLs answer for their own node") {
   CHECK(answers(s, "front") == down);
 }
 
+TEST_CASE("a replica that is being repaired, or cannot follow, gets no clients") {
+  auto s = healthy();
+  s.cluster->sync_sets = {{.resource = resource_name{"redis"}, .copies = {{.node = s.node, .kept = {"/old"}}}}};
+  auto& copy = s.cluster->sync_sets[0].copies[0];
+  CHECK(answers(s, "redis") == replica);
+  SUBCASE("copying") {
+    copy.activity = "copying";
+  }
+  SUBCASE("blocked") {
+    copy.obstacle = "the disk is full";
+  }
+  CHECK(answers(s, "redis") == down);
+}
+
 TEST_CASE("without quorum or a session, only an address that the node sees itself serve is running") {
   auto s = healthy();
   s.session.reset();

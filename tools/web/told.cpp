@@ -9,6 +9,7 @@
 #include "tools/client/screens/page.hpp"
 #include "tools/client/views/claim_text.hpp"
 #include "tools/client/views/show.hpp"
+#include "tools/client/views/status/services_text.hpp"
 #include "tools/client/views/status/status_findings.hpp"
 #include "tools/client/views/status/status_text.hpp"
 #include "tools/client/views/view.hpp"
@@ -153,6 +154,7 @@ nlohmann::ordered_json cluster_json(const screens::known& k) {
                         {"fencing", screens::is_about_fencing(p)}};
   });
   out["services"] = c ? services_json(v, c->failures) : ordered_json::array();
+  out["replicas"] = c ? ordered_json(cli::replica_table(*c, v.services)) : ordered_json::array();
   out["index"] = c ? c->index.value : 0;
   if (v.no_quorum)
     out["no_quorum_for"] = std::chrono::floor<std::chrono::seconds>(k.status->unled.value_or(duration{})).count();

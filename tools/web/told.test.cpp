@@ -43,6 +43,17 @@ screens::known two_nodes() {
   return k;
 }
 
+TEST_CASE("the page is told the state of each replica") {
+  auto k = two_nodes();
+  const node_name n1{"n1"}, n2{"n2"};
+  k.status->cluster->sync_sets = {{.resource = resource_name{"db"},
+                                   .members = {n2},
+                                   .primary = n2,
+                                   .instances = {n1, n2},
+                                   .copies = {{n1, "copying", 45}}}};
+  CHECK(page_of(k)["replicas"].dump() == R"([["db","n1","no","copying 45%"]])");
+}
+
 TEST_CASE("the page is told how well each thing is, by the words of its style") {
   auto told = page_of(two_nodes());
   CHECK(told["name"] == "shop");

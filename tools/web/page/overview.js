@@ -1,4 +1,4 @@
-// The first screen, below the problems: resources, nodes, recent outages and operator requests.
+// The first screen, below the problems: resources, replicas, nodes, recent outages and operator requests.
 import { button, command } from "./actions.js";
 import { canAct } from "./connection.js";
 import { outageLine, picture } from "./failover.js";
@@ -65,6 +65,12 @@ function services({ cluster, addresses }, view) {
     shown.length === 0 && el("p", { class: "faint" }, cluster.services.length === 0 ? "No resources are configured." : "No matches."));
 }
 
+function replicas(rows) {
+  return rows.length > 0 && section("Replicas", el("table", { class: "replicas" },
+    el("thead", {}, el("tr", {}, ["Resource", "Node", "Synchronous", "Lag"].map((name) => el("th", { scope: "col" }, name)))),
+    el("tbody", {}, rows.map((row) => el("tr", { "data-key": `${row[0]}/${row[1]}` }, row.map((cell) => el("td", {}, cell)))))));
+}
+
 function outages(all, width) {
   const [newest, ...older] = all.slice(0, LATEST);
   const charted = newest?.over && newest.steps.length <= FEW_STEPS;
@@ -96,7 +102,7 @@ export function overview(known, view, width) {
   const recent = (known.failovers.length > 0 || cluster.is !== "danger")
     && outages(known.failovers, wide && left ? width - APART - side : side);
   return el("div", { class: "overview" },
-    el("div", { "data-key": "left" }, services(known, view), left && recent),
+    el("div", { "data-key": "left" }, services(known, view), replicas(cluster.replicas), left && recent),
     el("div", { "data-key": "right" },
       cluster.nodes.length > 0 && section("Nodes", map(cluster, side),
         el("p", { class: "summary" }, cluster.summary), el("p", { class: "survives" }, prose(cluster.survives)),

@@ -202,9 +202,9 @@ ordered_json instance_json(const replication::sync_set& set, const node_name& no
 
 } // namespace replica_rows
 
-std::string replicas_text(const console::cluster_status& c, const std::vector<service_row>& shown) {
+std::vector<table_row> replica_table(const console::cluster_status& c, const std::vector<service_row>& shown) {
   using namespace replica_rows;
-  std::vector<table_row> rows{{"RESOURCE", "NODE", "SYNCHRONOUS", "LAG"}};
+  std::vector<table_row> rows;
   for (const auto& set : c.sync_sets) {
     const bool is_online = std::ranges::any_of(c.members, [&](const console::member_line& m) {
       return m.node == set.primary && m.here == console::presence::joined;
@@ -215,6 +215,12 @@ std::string replicas_text(const console::cluster_status& c, const std::vector<se
         rows.push_back(
             {set.resource.text, node.text, is_synchronous(set, node) ? "yes" : "no", lag_text(set, node)});
   }
+  return rows;
+}
+
+std::string replicas_text(const console::cluster_status& c, const std::vector<service_row>& shown) {
+  std::vector<table_row> rows{{"RESOURCE", "NODE", "SYNCHRONOUS", "LAG"}};
+  rows.append_range(replica_table(c, shown));
   return rows.size() == 1 ? "" : "\nReplicas\n" + table_of(rows, "  ", {});
 }
 

@@ -21,7 +21,10 @@ std::string_view progress_word(config::action action); // "starting"
 
 // The replicas of the resources with `promotable.by-position`, for `troupe status`.
 
-// The table "Replicas", for those of `shown` whose primary is online. Empty if there is no row.
+// Resource, node, "yes" if synchronous, and lag; for those of `shown` whose primary is online.
+std::vector<std::vector<std::string>> replica_table(const console::cluster_status& c,
+                                                    const std::vector<service_row>& shown);
+// The table "Replicas". Empty if there is no row.
 std::string replicas_text(const console::cluster_status& c, const std::vector<service_row>& shown);
 
 nlohmann::ordered_json replication_json(const console::cluster_status& c);
