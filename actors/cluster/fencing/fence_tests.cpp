@@ -8,6 +8,10 @@ std::optional<stamp> test_from_of(const state& s, const command::directive& requ
   if (request.kind != command::directive_kind::fence || request.mode == command::fence_mode::until_fenced) return {};
   const node_name node{request.subject};
   if (!acting_session(s, node) || (fencing_ordered(s, node) != nullptr && !is_fence_test(s, node))) return {};
+  // After a power cut, a node that has not returned still has its session.
+  if (const auto* absent = s.find(absence_key{node});
+      absent != nullptr && member_of(s, node)->session.value < absent->value.entry.value)
+    return {};
   return request.mode == command::fence_mode::test ? s.now() + fence_test_drain : stamp{};
 }
 

@@ -47,6 +47,14 @@ TEST_CASE("a fence test waits until its node is drained and the resources have s
   CHECK(c.look() == "n1 by n3 level 1; ");
 }
 
+TEST_CASE("a node that has not returned after a power cut is fenced without a drain") {
+  scene c;
+  REQUIRE(c.s.say(command::quorum_regained{1min, 1min, true}, "n3") == refusal::none);
+  request(c, fence_mode::test);
+  CHECK_FALSE(cluster::is_drained_for_test(c.s.s, node_name{"n1"}));
+  CHECK(c.look() == "n1 by n3 level 1; ");
+}
+
 TEST_CASE("the drain of a fence test is bounded, but no running stop is cut short") {
   for (const bool is_stopping : {false, true}) {
     scene c;
