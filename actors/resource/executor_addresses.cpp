@@ -36,11 +36,25 @@ void follow_addresses(executor_actor* self, const cluster::state& whole) {
   if (!keeper.actor && address::needs_keeper(whole)) keeper_of(self);
 }
 
+static void report_resumed_service(executor_actor* self, const resource_name& resource) {
+  auto& state = self->state;
+  const auto known = state.unserved.find({resource, 0});
+  if (state.view->here() != standing::active || known == state.unserved.end() || known->second.is_stopped) return;
+  command::probed serves{resource, 0, command::finding::started};
+  add_last_service(self, serves);
+  state.reports->add(state.view->session(), serves);
+}
+
 void follow_addresses(executor_actor* self, const cluster::delta& changed) {
-  for (const auto& each : changed.changes)
-    if (const auto* c = std::get_if<cluster::row_change<cluster::address_lease_key>>(&each);
-        c != nullptr && c->key.node == self->state.set.self)
-      self->state.addresses.lease = c->now ? std::optional(c->now->value) : std::nullopt;
+  auto& lease = self->state.addresses.lease;
+  for (const auto& each : changed.changes) {
+    const auto* c = std::get_if<cluster::row_change<cluster::address_lease_key>>(&each);
+    if (c == nullptr || c->key.node != self->state.set.self) continue;
+    lease = c->now ? std::optional(c->now->value) : std::nullopt;
+    if (!lease) continue;
+    for (const auto& held : lease->addresses) // in maintenance, it is served without a lease
+      if (held.how == address::protection::pinned) report_resumed_service(self, held.resource);
+  }
   if (!self->state.addresses.actor && address::needs_keeper(changed)) keeper_of(self);
 }
 
@@ -57,15 +71,10 @@ void on_lease_starved(executor_actor* self, const address::lease_starved& told) 
   if (!state.addresses.lease) return;
   for (const auto& held : state.addresses.lease->addresses) {
     if (held.how != address::protection::guarded || fails_over_in_pair(state, held.resource)) continue;
-    const instance what{held.resource, 0};
-    if (told.since) {
-      note_unserved(self, what, *told.since);
-    } else if (const auto known = state.unserved.find(what);
-               state.view->here() == standing::active && known != state.unserved.end() && !known->second.is_stopped) {
-      command::probed serves{held.resource, 0, command::finding::started};
-      add_last_service(self, serves);
-      state.reports->add(state.view->session(), serves);
-    }
+    if (told.since)
+      note_unserved(self, {held.resource, 0}, *told.since);
+    else
+      report_resumed_service(self, held.resource);
   }
 }
 

@@ -164,7 +164,9 @@ std::optional<onset> evidence::of_interruption(const resource_name& resource, co
     const auto is_new_maintenance = [&](const auto& each) {
       return each.first.kind == command::directive_kind::maintenance && each.second.version > absent->value.entry;
     };
+    const auto* lease = s_.find(address_lease_key{node});
     if (std::ranges::contains(guarded_addresses(s_, node), resource, &holder_key::resource) ||
+        (lease != nullptr && !lease->value.lapsed_at.empty()) ||
         std::ranges::any_of(s_.all<directive_key>(), is_new_maintenance))
       out = with_absence(s_, {{cause_kind::no_quorum, node}}, resource, node, true);
     if (!out || out->age <= tolerate_of(s_)) return std::nullopt;
