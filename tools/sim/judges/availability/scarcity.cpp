@@ -24,10 +24,18 @@ public:
     if (!act_number(op) || (op.action != "start" && op.action != "stop")) return;
     if (!op.began()) return void(at_work_[op.slice].erase(op.machine));
     at_work_[op.slice].insert(op.machine);
-    if (all_well(op.at, well_for_turns)) judge_turn(op);
+    if (all_well(op.at, well_for_turns) && !stops_surplus_instance(op)) judge_turn(op);
   }
 
 private:
+  bool stops_surplus_instance(const operation_event& op) {
+    const auto& all = configuration()->resources;
+    const auto r = std::ranges::find(all, resource_name{op.slice}, &config::resource::name);
+    return op.action == "stop" && r != all.end() && !r->clone && std::ranges::any_of(runs_, [&](const auto& on) {
+             return on.first != op.machine && on.second.contains(op.slice);
+           });
+  }
+
   void fact(instant at, const command::command& what, const cluster::state& /*after*/) override {
     for (const auto& [slice, machine] : acts_ended_by(what)) at_work_[slice].erase(machine);
     if (configured_since() != at) return;

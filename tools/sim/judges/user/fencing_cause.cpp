@@ -26,8 +26,11 @@ public:
   }
 
   void operation(const operation_event& op) override {
-    const auto* r = op.status.value_or(0) != 0 && op.action == "stop" ? world_.log().resource(op.slice) : nullptr;
-    if (r != nullptr) stop_failed_.insert(name_of(op.machine));
+    if (op.status.value_or(0) == 0 || op.action != "stop") return;
+    const auto is_of_it = [&](const auto& h) { return h.first.resource.text == op.slice; }; // it may have been removed
+    if (world_.log().resource(op.slice) != nullptr ||
+        std::ranges::any_of(world_.log().all<cluster::holder_key>(), is_of_it))
+      stop_failed_.insert(name_of(op.machine));
   }
 
   void each_second(instant at) override {

@@ -285,7 +285,8 @@ private:
   }
 
   [[nodiscard]] bool is_observed(const node_name& node) const {
-    return world_.quorum().contains(node) && reaches_log(node) && world_.log().is<cluster::joined>(node);
+    return world_.quorum().contains(node) && !world_.quorum().is_half() && reaches_log(node) &&
+           world_.log().is<cluster::joined>(node); // either half may win
   }
 
   [[nodiscard]] bool is_certain(const service& s) const {
