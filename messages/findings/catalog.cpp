@@ -503,6 +503,8 @@ constexpr kind_entry entries[] = {
     {primary_alone, "primary-alone", warning, scope::none, general, "{resource} on {node} has no synchronous replica",
      "New commits may be only on {node}. If it fails, no other instance is promoted",
      "Bring a replica back, and wait until it has caught up"},
+    {commits_blocked, "commits-blocked", danger, scope::none, general,
+     "{resource} on {node} confirms no commits: {cause}"},
     {replica_rebuilding, "replica-rebuilding", progress, scope::none, general, "{resource} on {node} is {cause}"},
     {replica_blocked, "replica-blocked", warning, scope::none, general,
      "{resource} on {node} cannot become a replica: {cause}"},

@@ -192,6 +192,7 @@ enum class finding_kind : std::uint8_t {
   replica_disconnected,
   former_primary,
   primary_alone,
+  commits_blocked,
   replica_rebuilding,
   replica_blocked,
   data_kept,

@@ -3,8 +3,8 @@ import re
 
 import pytest
 
-from project import BIN as PROGRAMS
-from services import machines, manager, trial
+from project import BIN as PROGRAMS, SOURCE
+from services import machines, manager, manual, trial
 from services.postgres import AS_OWNER, BIN, HOME, PSQL
 from services.postgresql import CONFIG, LOG, VERSION, Pair, PairWithWitness, Postgresql, on
 from services.scenarios import assert_recovers, await_members, require, roles, running
@@ -74,6 +74,8 @@ def test_bad_input_changes_nothing():
             sparse.truncate(1 << 42)
         assert_refused(c["n1"], "n2: a copy needs", "n3: a copy needs")
         large.unlink()
+        assert service.ask(c["n1"], "CREATE UNLOGGED TABLE cache AS SELECT 1")
+        assert_refused(c["n1"], "n1: it has unlogged tables")
         c["n1"].order("apply", c.config("", fencing="", late_margin="1s"), "--yes")
         assert_refused(c["n1"], "has no fence device")
 
@@ -138,3 +140,54 @@ def test_a_new_password_and_a_node_with_a_new_disk():
         primary.order("switchover", "db", replaced.name)
         assert_recovers(t)
         assert t.serving() is replaced
+
+
+class Untidy(Pair):
+    """The second node has no cluster of that name. The first rejects some clients, and has a lower limit pending."""
+
+    def prepare(self, c):
+        self.create_cluster(c["n1"])
+        with open(machines.disk(c["n1"], f"{CONFIG}/pg_hba.conf"), "a") as access:
+            access.write("host all postgres all reject\n")
+
+    def start_by_hand(self, node):
+        if node.name == "n1":
+            super().start_by_hand(node)
+            assert self.ask(node, "ALTER SYSTEM SET max_worker_processes = 4")
+
+
+def test_an_untidy_installation_is_taken_over_and_handed_back():
+    with running(Untidy()) as t:
+        primary = t.serving()
+        assert t.service.ask(primary, "SHOW max_worker_processes") == ["4"]
+        primary.order("resource", "remove", "db", "db-address", "--yes")
+        steps, = manual.page_blocks(SOURCE / "docs/reference/postgresql.md", "Remove the resource")
+        machines.say(*on(primary, "sh", "-ec", steps.replace("15", VERSION)))
+        assert t.service.ask(primary, "CREATE TABLE after_troupe ()")
+        assert not t.service.lost([primary], t.client.acknowledged())
+
+
+def test_limits_can_differ_between_nodes():
+    with running(Pair()) as t:
+        for limit in ("200", "50"):
+            _, replica = roles(t)
+            assert t.service.ask(replica, f"ALTER SYSTEM SET max_connections = {limit}")
+            replica.order("standby", replica.name)
+            replica.order("unstandby", replica.name)
+            assert_recovers(t)
+            replica.order("switchover", "db")
+            assert_recovers(t)
+            assert t.service.ask(replica, "SHOW max_connections") == [limit]
+
+
+def test_a_backup_client_that_hangs_does_not_hold_up_a_switchover():
+    with running(Pair()) as t:
+        primary = t.serving()
+        backup = f"mkdir {HOME}/wal; exec {BIN}/pg_receivewal -n -h /run/postgresql -D {HOME}/wal >/dev/null 2>&1"
+        machines.say(*on(primary, *AS_OWNER, "setsid", "--fork", "sh", "-c", backup))
+        wait("it streams", lambda: t.service.ask(primary, "SELECT count(*) FROM pg_stat_replication") == ["2"])
+        machines.say(*on(primary, "pkill", "-STOP", "pg_receivewal"))
+        assert t.service.ask(primary, "ALTER SYSTEM SET wal_sender_timeout = 0")
+        assert t.service.ask(primary, "SELECT pg_reload_conf()")
+        primary.order("switchover", "db", "--timeout", "50s")  # half of the demote's timeout
+        assert_recovers(t)

@@ -1,12 +1,13 @@
 """How Troupe's agent makes a replica of a copy that cannot follow, and what it keeps."""
 import shutil
+import subprocess
 import time
 
 import pytest
 
 from services import machines
 from services.postgres import AS_OWNER, BIN, HOME
-from services.postgresql import CONFIG, Postgresql, VolatileDisks, on
+from services.postgresql import CLIENT, CONFIG, Pair, Postgresql, VolatileDisks, on
 from services.scenarios import assert_recovers, await_backlog, await_members, await_primary, roles, running
 from services.trial import wait
 
@@ -165,3 +166,33 @@ def test_the_last_primary_does_not_start_on_an_empty_directory():
         primary.order("cleanup", "db")
         assert_recovers(t)
         assert machines.disk(primary, f"{CONFIG}/pg_hba.conf").read_text().count("troupe_replica") == 1
+
+
+def test_a_primary_that_was_started_by_hand_loses_no_commit():
+    with running(Postgresql()) as t:
+        primary = t.serving()
+        primary.order("maintenance", "on", "db")
+        control = on(primary, *AS_OWNER, f"{BIN}/pg_ctl", "-l", "/dev/null")
+        machines.say(*control, "-D", t.service.data, "stop")
+        machines.say(*control, "-D", CONFIG, "-o", "-c listen_addresses=*", "start")
+        with t.service.disconnected(roles(t)[1], primary), t.service.disconnected(roles(t)[2], primary):
+            t.writes()
+            primary.order("maintenance", "off", "db", "--no-settle")
+            wait("the agent's server runs again",
+                 lambda: "troupe-postgresql" in str(t.service.ask(primary, "SHOW config_file")))
+        assert_recovers(t)
+        assert t.serving() is primary
+
+
+def test_a_replica_returns_although_waiting_commits_have_all_connections():
+    with running(Pair()) as t:
+        primary, replica = roles(t)
+        primary.order("set", "resource.db.params.min_copies", "2", "--yes", "--settle")
+        assert t.service.ask(primary, "ALTER ROLE troupe_replica PASSWORD 'changed by hand'")
+        t.manager.standby(replica, True)
+        assert "min_copies" in str(finding(t, "commits-blocked", primary))
+        wait("all connections are taken", lambda: "connection slots" in subprocess.run(
+            [f"{BIN}/psql", CLIENT, "--command=SELECT 1"], capture_output=True, text=True).stderr)
+        t.manager.standby(replica, False)
+        assert_recovers(t)
+        assert not t.status().of_kind("commits-blocked")

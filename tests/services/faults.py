@@ -95,7 +95,8 @@ def broken(t: Trial, node: Any) -> float:
     """it cannot restart"""
     since = t.begin_outage(downtime.FAILURE)
     with t.service.broken(node):
-        wait("its start has failed", lambda: node.name in t.status().failed_with(t.service.resource, "failed to start"))
+        wait("its start has failed",
+             lambda: node.name in t.status().failed_with(t.service.resource, t.service.start_error))
         wait("a replica is promoted", lambda: [n for n in t.primary.nodes() if n is not node])
         t.writes()
         assert node.machine.on(), f"{node.name} was fenced"

@@ -32,6 +32,7 @@ class Postgresql(Postgres, ByPosition):
     folders = {HOME: "postgres", "/etc/postgresql": "postgres", "/var/log/postgresql": "postgres"}
     left_out: dict[str, str] = {}
     refused_start = ""
+    start_error = 'could not access file "missing"'
     scale = 1  # of pgbench: 15 MB each
 
     def __init__(self) -> None:

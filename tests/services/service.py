@@ -24,6 +24,7 @@ class Service(abc.ABC):
     folders: dict[str, str]            # that each machine has of its own, with their owners
     left_out = {"broken": "the test cannot make its start fail"}  # faults that are not tried, and why
     refused_start = ""                 # why the start of a former primary may fail, which sends further alerts
+    start_error = "failed to start"    # what its agent says in the fault `broken`
     guard = ""                         # a resource that serves no client; an outage of it alone has no gap to compare
     own_timeout = 0.0                  # seconds for which its members may take no write after they lose a peer
     replication_port = 0               # of the primary, to which its replicas connect; 0: they do not

@@ -46,6 +46,15 @@ bool has_user_data(const settings& set) {
          (fs::exists(set.data / "pg_tblspc") && !fs::is_empty(set.data / "pg_tblspc"));
 }
 
+// A recovery replaces the file of such a relation with its "init fork".
+bool has_unlogged_data(const settings& set) {
+  constexpr std::string_view suffix = "_init";
+  return std::ranges::any_of(fs::recursive_directory_iterator(set.data / "base"), [&](const fs::directory_entry& each) {
+    const auto path = each.path().string();
+    return path.ends_with(suffix) && fs::file_size(path.substr(0, path.size() - suffix.size())) > each.file_size();
+  });
+}
+
 std::uint64_t system_identifier(const settings& set) {
   const auto control = read_text(set.data / "global/pg_control");
   std::uint64_t out = 0;

@@ -24,6 +24,7 @@ void record_origin(const settings& set, const fs::path& data, const origin& foll
 [[nodiscard]] bool has_data(const settings& set);
 // A database, a table or a large object that `initdb` has not made.
 [[nodiscard]] bool has_user_data(const settings& set);
+[[nodiscard]] bool has_unlogged_data(const settings& set);
 [[nodiscard]] std::uint64_t system_identifier(const settings& set);
 [[nodiscard]] std::uint32_t newest_timeline(const settings& set); // by the history files
 [[nodiscard]] std::uint64_t free_room(const settings& set);

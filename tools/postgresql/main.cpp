@@ -97,6 +97,16 @@ void print_copy_state(const instance& self) {
     for (const auto& path : kept_paths(self.set, kind)) fmt::print("troupe-kept: {}\n", path.string());
 }
 
+// Such a primary has confirmed commits without a replica, so it first becomes the only member.
+code reject_foreign_server(const instance& self) {
+  const auto& [set, record, known] = self;
+  if (is_standby(set)) throw fault("the server was started outside the cluster");
+  if (record.last_primary != set.node || record.members == node_set{})
+    throw fault("the server was started outside the cluster", code::failed_promoted);
+  fmt::print("troupe-sync-set: {}\n", set.node);
+  return code::running_promoted;
+}
+
 code monitor(instance& self) {
   const auto& set = self.set;
   if (!self.load()) {
@@ -105,7 +115,10 @@ code monitor(instance& self) {
   }
   // The rebuild may have ended since the memory was read.
   const bool is_busy = is_rebuilding(set) || !self.load();
-  if (!is_busy && self.known.has_server && !server_pid(set)) return code::not_running;
+  if (!is_busy && self.known.has_server && !is_own_server(set)) {
+    if (server_pid(set)) return reject_foreign_server(self);
+    throw server_has_ended(set, code::not_running);
+  }
   const bool is_primary = !is_busy && self.known.has_server && !is_standby(set);
   const bool is_probe = agent_call::variable("OCF_RESKEY_CRM_meta_interval") == "0";
   if (!is_busy && !is_probe) is_primary ? monitor_primary(self) : monitor_replica(self);

@@ -4,6 +4,7 @@ postgresql_sources += files(
   'data_directory.cpp',
   'files.cpp',
   'instance.cpp',
+  'limits.cpp',
   'main.cpp',
   'primary.cpp',
   'programs.cpp',

@@ -23,7 +23,8 @@ using agent_call::monotonic_now, agent_call::wait_until;
 constexpr duration drop_after = 10s;    // a member that has made no progress
 constexpr duration time_to_follow = 3s; // for which the commits of a new primary wait for the first replica
 constexpr duration time_to_keep_up = 300ms;
-constexpr duration monitor_patience = 1s; // what takes longer is left to the next monitor
+constexpr duration monitor_patience = 1s;   // what takes longer is left to the next monitor
+constexpr duration shutdown_patience = 10s; // it waits for each WAL sender, also that of a backup client that hangs
 constexpr const char* flushed_sql = "SELECT pg_current_wal_flush_lsn() - '0/0'";
 
 void set_names(memory& known, const node_set& named, bool waits) {
@@ -50,8 +51,13 @@ void begin_promotion(instance& self) {
 
 // The role can read the data directory, as pg_rewind needs.
 void keep_role(instance& self, session& db) {
-  const auto wanted = to_hex(digest_of({view_of(self.set.password)}));
-  if (self.known.role_password == wanted) return;
+  const auto digest = [&] {
+    const auto role = db.value(
+        fmt::format("SELECT max((rolcanlogin, rolreplication, rolpassword)::text) FROM pg_authid WHERE rolname = '{}'",
+                    replication_role));
+    return to_hex(digest_of({view_of(self.set.password), view_of(role)}));
+  };
+  if (self.known.role_password == digest()) return;
   if (!db.holds(fmt::format("to_regrole('{}') IS NOT NULL", replication_role)))
     db.rows(fmt::format("CREATE ROLE {}", replication_role));
   db.rows("SET log_statement = none; SET log_min_duration_statement = -1; SET log_min_error_statement = panic");
@@ -59,14 +65,14 @@ void keep_role(instance& self, session& db) {
                       "GRANT EXECUTE ON FUNCTION pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean), "
                       "pg_read_binary_file(text), pg_read_binary_file(text, bigint, bigint, boolean) TO {0}",
                       replication_role, db.scram_verifier(self.set.password)));
-  self.known.role_password = wanted;
+  self.known.role_password = digest();
   self.save();
 }
 
 // It can outlast the action.
 void request_checkpoint(const settings& set, session& db) {
   if (!db.holds("EXISTS (SELECT FROM pg_stat_activity WHERE application_name = 'troupe-checkpoint')"))
-    session(local_conninfo(set, "troupe-checkpoint")).send("CHECKPOINT");
+    connect_locally(set, "troupe-checkpoint").send("CHECKPOINT");
 }
 
 struct sender {
@@ -143,6 +149,14 @@ bool is_proven(instance& self, session& db) {
   });
 }
 
+// Empty if commits are confirmed, or will be within seconds.
+std::string why_commits_block(const instance& self, session& db, const sync_view& view, const sync_step& step) {
+  if (step.request || !view.recorded || !view.recent.empty()) return {};
+  if (self.set.needs_replica) return "it has no replica, and min_copies is 2. Bring a replica back, or set it to 1";
+  if (wait_until(monotonic_now() + monitor_patience, [&] { return has_names(self.known, db); })) return {};
+  return "it waits for a replica that has left, because it cannot reload its configuration. See the server's log";
+}
+
 void follow_replicas(instance& self, session& db) {
   auto& [set, record, known] = self;
   if (remove_override(set, "synchronous_standby_names")) {
@@ -151,11 +165,13 @@ void follow_replicas(instance& self, session& db) {
     known.checkpoint_from = known.mark = 0;
   }
   if (record.members == node_set{}) known.is_void = false;
-  const auto step = next_step(observe(self, db));
+  const auto view = observe(self, db);
+  const auto step = next_step(view);
   set_names(known, step.named, set.needs_replica);
   self.save();
   if (write_settings(self) || !has_names(known, db)) apply_settings(self);
   const bool may_request = step.request && (!step.needs_proof || is_proven(self, db));
+  known.obstacle = why_commits_block(self, db, view, step);
   self.save();
   if (may_request) fmt::print("troupe-sync-set: {} {}\n", set.node, join_names(*step.request, " "));
 }
@@ -167,9 +183,13 @@ void promote(instance& self) {
   const auto& set = self.set;
   if (is_rebuilding(set) || fs::exists(rewind_marker(set)) || !has_data(set))
     throw fault("this node has no usable copy of the data. Promote another one");
+  if (self.known.has_server && is_standby(set) && (has_raised_limits(set) || !is_own_server(set))) {
+    stop_server(set, set.deadline);
+    self.known.has_server = false;
+  }
   if (!self.known.has_server) {
     require_no_other_server(set);
-    start_server(self, 0s);
+    start_for_promotion(self);
   }
   begin_promotion(self);
   if (is_standby(set)) {
@@ -182,7 +202,7 @@ void promote(instance& self) {
     });
   }
   if (!await_connections(set, set.deadline)) throw fault("the server is still recovering");
-  session db(local_conninfo(set));
+  auto db = connect_locally(set);
   if (!wait_until(set.deadline, [&] { return !db.holds("pg_is_in_recovery()"); }))
     throw fault("the server is still recovering");
   fs::remove(set.data / "promote");
@@ -205,7 +225,7 @@ void demote(instance& self) {
   } catch (const fault& e) {
     self.log(std::string("no checkpoint before the demotion: ") + e.what());
   }
-  stop_server(set, set.deadline - 2s);
+  stop_server(set, set.deadline - 2s, primary_detail::shutdown_patience);
   self.known = {};
   start_server(self, 0s);
 }
@@ -215,9 +235,9 @@ void monitor_primary(instance& self) {
   const auto& set = self.set;
   std::optional<session> db;
   try {
-    db.emplace(local_conninfo(set));
+    db = connect_locally(set);
   } catch (const fault& e) {
-    // Clients may have taken all connections. That is no reason for a failover.
+    // All connections may be taken. That is no reason for a failover.
     if (ping(local_conninfo(set)) == readiness::accepts) return self.log(std::string("cannot monitor: ") + e.what());
     throw;
   }

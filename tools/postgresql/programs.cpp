@@ -64,6 +64,11 @@ std::string run_program(const command_line& command, const std::function<void(co
   throw fault(!first_error.empty() ? first_error : fs::path(command[0]).filename().string() + " has failed: " + last);
 }
 
+std::string configured_value(const settings& set, const std::string& name) {
+  return run_program(
+      {set.bindir / "postgres", "-C", name, "-D", set.config, "-c", "data_directory=" + set.data.string()});
+}
+
 int launch_program(const command_line& command, const fs::path& output) {
   const int file =
       checked(::open(output.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600), "open " + output.string());

@@ -13,6 +13,9 @@ using command_line = std::vector<std::string>;
 // Returns the last line of its output, and throws if it fails. If `on_line` throws, the program is killed.
 std::string run_program(const command_line& command, const std::function<void(const std::string&)>& on_line = {});
 
+// By the configuration files, which a server that runs may not have applied.
+[[nodiscard]] std::string configured_value(const settings& set, const std::string& name);
+
 // In a session of its own, with its output appended to the file. Returns its PID.
 int launch_program(const command_line& command, const fs::path& output);
 

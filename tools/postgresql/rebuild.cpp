@@ -33,8 +33,9 @@ std::string remote_conninfo(const instance& self) {
                      self.record.primary_address, self.set.port, replication_role, password_file(self.set).string());
 }
 
+// Commits that wait for this replica may have taken all ordinary connections.
 session connect_to_primary(const instance& self) {
-  return session(remote_conninfo(self) + " dbname=postgres");
+  return session(remote_conninfo(self) + " dbname=postgres replication=database");
 }
 
 // The descriptor, or -1 while a rebuild has the lock.

@@ -4,11 +4,14 @@
 #include "tools/agent_call/clock.hpp"
 #include "tools/postgresql/data_directory.hpp"
 #include "tools/postgresql/files.hpp"
+#include "tools/postgresql/limits.hpp"
 #include "tools/postgresql/rebuild.hpp"
 #include "tools/postgresql/server.hpp"
 #include "tools/postgresql/server_files.hpp"
 
 #include <fmt/format.h>
+
+#include <algorithm>
 
 namespace troupe::postgresql {
 
@@ -21,6 +24,18 @@ constexpr duration failover_time = 30s;      // for which a primary that does no
 constexpr duration recovery_patience = 2s;   // of a monitor
 constexpr duration answer_within = 5s;       // so that a server that hangs does not hold up a failover
 
+// The server pauses its recovery when the primary has higher limits, and would end if it were resumed.
+void restart_if_limits_are_low(instance& self, session& db) {
+  if (db.rows("SELECT pg_is_wal_replay_paused()", answer_within).at(0).at(0) != "t") return;
+  const auto is_low = [&](const auto& limit) {
+    return db.number(fmt::format("SELECT current_setting('{}')", limit.first)) < limit.second;
+  };
+  if (std::ranges::none_of(needed_limits(self.set), is_low)) return;
+  stop_server(self.set, self.set.deadline);
+  start_server(self, 0s);
+  throw fault("the server is restarting with the higher limits of the primary");
+}
+
 // Ends the replication, and waits until all that was received is applied. Until then, the server reports too low a
 // position after a restart. A reader can delay that by max_standby_streaming_delay.
 bool apply_all(instance& self, session& db, instant deadline, bool ends_readers) {
@@ -30,10 +45,12 @@ bool apply_all(instance& self, session& db, instant deadline, bool ends_readers)
   self.known.source.clear();
   for (const char* name : {"primary_conninfo", "recovery_min_apply_delay"}) remove_override(self.set, name);
   apply_settings(self);
+  restart_if_limits_are_low(self, db);
   db.rows("SELECT pg_wal_replay_resume()", answer_within);
   const auto readers_end_at = monotonic_now() + 100ms;
   return wait_until(deadline, [&] {
     if (db.rows(is_idle, answer_within).at(0).at(0) == "t") return true;
+    restart_if_limits_are_low(self, db);
     if (ends_readers && monotonic_now() > readers_end_at)
       db.rows("SELECT pg_terminate_backend(pid) FROM pg_stat_activity "
               "WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()",
@@ -49,7 +66,7 @@ lsn applied(session& db) {
 // Only a replication connection tells the timeline of a replica.
 local_copy describe_own(const instance& self, session& db) {
   const auto& set = self.set;
-  const auto identity = session(local_conninfo(set) + " replication=true").rows("IDENTIFY_SYSTEM").at(0);
+  const auto identity = session(local_conninfo(set) + " replication=database").rows("IDENTIFY_SYSTEM").at(0);
   return {parse_integer(identity.at(0)).value(), parse_integer<std::uint32_t>(identity.at(1)).value(), applied(db),
           read_text(set.data / "pg_wal" / history_file(newest_timeline(set))),
           origin_of(set).value_or(origin{}).last_break == self.record.last_break};
@@ -85,7 +102,8 @@ void keep_following(instance& self) {
     return;
   }
   // This also shows whether the server hangs.
-  auto db = known.has_server ? std::optional<session>(local_conninfo(self.set)) : std::nullopt;
+  auto db = known.has_server ? std::optional(connect_locally(self.set)) : std::nullopt;
+  if (db) restart_if_limits_are_low(self, *db);
   if (self.record.primary.empty() || self.record.primary == self.set.node) return known.obstacle.clear();
   if (known.retry_at > milliseconds_from_now()) return;
   if (!db) return begin_rebuild(self, {repair::kind::copy, "this node has no copy"}, 0);
@@ -106,7 +124,8 @@ void print_position(instance& self) {
                                    : "it has no copy of the data");
   // A server that is still recovering must not hold up the others. The call is repeated.
   if (!await_connections(set, set.began + answer_within)) throw fault("the server is still recovering");
-  session db(local_conninfo(set) + " connect_timeout=5");
+  if (!is_own_server(set)) throw fault("the server was started outside the cluster");
+  session db(local_conninfo(set) + " connect_timeout=5 replication=database"); // readers may have all other connections
   if (!apply_all(self, db, set.deadline - 1s, true)) throw fault("the server is still applying its WAL");
   fmt::print("troupe-position: {}\n", applied(db));
   if (is_new_node) throw fault("its data cannot be compared without the cluster's record");

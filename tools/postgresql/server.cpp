@@ -3,6 +3,7 @@
 #include "messages/types/text.hpp"
 #include "tools/agent_call/clock.hpp"
 #include "tools/postgresql/files.hpp"
+#include "tools/postgresql/limits.hpp"
 #include "tools/postgresql/programs.hpp"
 #include "tools/postgresql/server_files.hpp"
 
@@ -40,7 +41,20 @@ bool is_standby(const settings& set) {
   return fs::exists(set.data / "standby.signal");
 }
 
-static fault server_has_ended(const settings& set) {
+static bool has_argument(const settings& set, const std::string& start) {
+  const auto pid = server_pid(set);
+  return pid && read_text(fmt::format("/proc/{}/cmdline", *pid)).contains('\0' + start);
+}
+
+bool is_own_server(const settings& set) {
+  return has_argument(set, "config_file=" + settings_file(set).string());
+}
+
+bool has_raised_limits(const settings& set) {
+  return has_argument(set, "max_");
+}
+
+fault server_has_ended(const settings& set, code result) {
   constexpr std::streamoff tail = 4096;
   std::ifstream log(set.log, std::ios::ate);
   log.seekg(std::max<std::streamoff>(log.tellg() - tail, 0));
@@ -49,11 +63,11 @@ static fault server_has_ended(const settings& set) {
     for (const std::string_view level : {"FATAL:  ", "PANIC:  "})
       if (const auto at = line.find(level); at != std::string::npos && !line.contains("the database system is"))
         cause = line.substr(at + level.size());
-  return fault("the server has ended: " + cause);
+  return fault("the server has ended: " + cause, result);
 }
 
 // Nothing overrides the command line. Crashes are left to the cluster, because a replica takes over sooner.
-static command_line server_command(const settings& set) {
+static command_line server_command(const settings& set, const command_line& more) {
   command_line out{set.bindir / "postgres", "-D", set.config};
   for (const auto& each :
        command_line{"config_file=" + settings_file(set).string(), "data_directory=" + set.data.string(),
@@ -61,10 +75,12 @@ static command_line server_command(const settings& set) {
                     "full_page_writes=on", "synchronous_commit=on", "restart_after_crash=off",
                     "restore_command=", "primary_slot_name=", "recovery_target_timeline=latest"})
     out.append_range(command_line{"-c", each});
+  for (const auto& each : more) out.append_range(command_line{"-c", each});
   return out;
 }
 
-void start_server(instance& self, duration patience) {
+// False: it has ended.
+static bool launch(instance& self, const command_line& more, duration patience) {
   const auto& set = self.set;
   prepare_configuration(set);
   for (const char* name : {"primary_conninfo", "synchronous_standby_names"}) remove_override(set, name);
@@ -73,20 +89,38 @@ void start_server(instance& self, duration patience) {
   self.known.has_server = true;
   write_settings(self);
   self.save();
-  const int pid = launch_program(server_command(set), set.log);
+  const int pid = launch_program(server_command(set, more), set.log);
   const auto enough = monotonic_now() + patience;
+  bool has_ended = false;
   wait_until(instant::max(), [&] {
-    if (::waitpid(pid, nullptr, WNOHANG) == pid) throw server_has_ended(set);
-    return server_pid(set) && (monotonic_now() >= enough || in_pid_file(set, pid_line::status) == "ready");
+    has_ended = ::waitpid(pid, nullptr, WNOHANG) == pid;
+    return has_ended ||
+           (server_pid(set) && (monotonic_now() >= enough || in_pid_file(set, pid_line::status) == "ready"));
   });
+  return !has_ended;
 }
 
-void stop_server(const settings& set, instant deadline) {
+// The recovery ends the server when it reads of higher limits.
+void start_server(instance& self, duration patience) {
+  for (auto missing = missing_limits(self.set);;) {
+    command_line raised;
+    for (const auto& [name, value] : missing) raised.push_back(fmt::format("{}={}", name, value));
+    if (launch(self, raised, patience)) return;
+    if (std::exchange(missing, missing_limits(self.set)) == missing) throw server_has_ended(self.set);
+  }
+}
+
+void start_for_promotion(instance& self) {
+  if (!launch(self, {"hot_standby=off"}, {})) throw server_has_ended(self.set);
+}
+
+void stop_server(const settings& set, instant deadline, duration patience) {
   const auto pid = server_pid(set);
   if (!pid) return;
   const auto has_ended = [&] { return !fs::exists(fmt::format("/proc/{}/cwd", *pid)); };
-  for (const auto& [signal, until] :
-       {std::pair{SIGINT, deadline - 8s}, {SIGQUIT, deadline - 2s}, {SIGKILL, deadline}}) {
+  for (const auto& [signal, until] : {std::pair{SIGINT, std::min(deadline - 8s, monotonic_now() + patience)},
+                                      {SIGQUIT, deadline - 2s},
+                                      {SIGKILL, deadline}}) {
     ::kill(*pid, signal);
     if (wait_until(std::max(until, monotonic_now() + 1s), has_ended)) return;
   }
@@ -104,6 +138,15 @@ std::string local_conninfo(const settings& set, const std::string& name) {
                      "synchronous_commit=local -c statement_timeout=0 -c search_path=pg_catalog -c "
                      "default_transaction_read_only=off -c client_min_messages=error'",
                      in_pid_file(set, pid_line::socket_directory), in_pid_file(set, pid_line::port), set.user, name);
+}
+
+session connect_locally(const settings& set, const std::string& name) {
+  const auto conninfo = local_conninfo(set, name);
+  try {
+    return session(conninfo);
+  } catch (const fault&) {
+    return session(conninfo + " replication=database");
+  }
 }
 
 bool await_connections(const settings& set, instant deadline) {

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <array>
 #include <sstream>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -63,7 +64,10 @@ static bool is_prepared(const std::string& access) {
 
 static bool admits_remote_clients(const std::string& access) {
   return std::ranges::any_of(split_fields(access, "\n"), [](std::string_view line) {
-    return trimmed(line).starts_with("host") && !line.contains("127.0.0.1") && !line.contains("::1/128");
+    auto words = split_fields(line.substr(0, line.find('#')), " \t");
+    std::erase(words, "");
+    return words.size() > 4 && words[0].starts_with("host") && words[1] != "replication" && words.back() != "reject" &&
+           !std::ranges::contains(std::array{"127.0.0.1", "127.0.0.1/32", "::1/128", "localhost"}, words[3]);
   });
 }
 
@@ -86,8 +90,10 @@ void export_configuration(const settings& set) {
   if (set.config == set.data) return;
   auto files = nlohmann::json::object();
   for (const auto& each : fs::recursive_directory_iterator(set.config, fs::directory_options::skip_permission_denied))
-    if (each.is_regular_file() && each.file_size() <= max_size && files.size() < max_files &&
-        each.path().extension() != replaced_suffix && ::access(each.path().c_str(), R_OK) == 0)
+    if (each.is_directory() && files.size() < max_files)
+      files[each.path().lexically_relative(set.config) / ""] = nullptr;
+    else if (each.is_regular_file() && each.file_size() <= max_size && files.size() < max_files &&
+             each.path().extension() != replaced_suffix && ::access(each.path().c_str(), R_OK) == 0)
       files[each.path().lexically_relative(set.config)] = {each.status().permissions(), read_text(each)};
   std::string encoded;
   nlohmann::json::to_cbor(files, encoded);
@@ -99,10 +105,11 @@ void import_configuration(const settings& set, const fs::path& copy) {
   const auto files = nlohmann::json::from_cbor(read_text(copy / exported_file));
   const auto install = [&](const std::string& name) {
     const auto file = set.config / name;
-    const auto text = files.at(name).at(1).get<std::string>();
     const auto usual_mask = ::umask(022); // Debian's tools read these directories as any user
     fs::create_directories(file.parent_path());
     ::umask(usual_mask);
+    if (name.ends_with('/')) return;
+    const auto text = files.at(name).at(1).get<std::string>();
     if (fs::exists(file) && read_text(file) != text)
       fs::copy_file(file, file.string() + replaced_suffix, fs::copy_options::skip_existing);
     if (replace_text(file, text, durability::synced)) fs::permissions(file, files.at(name).at(0).get<fs::perms>());

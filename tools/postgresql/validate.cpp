@@ -54,20 +54,19 @@ static void require_usable_source(const settings& set) {
   if (!fs::is_empty(set.data / "pg_tblspc"))
     throw fault("tablespaces are not supported. Move their tables, and drop them");
   if (is_standby(set) && !origin_of(set)) throw fault("this server is a replica. Run the command on its primary");
-  const auto configured = [&](const char* name) {
-    return run_program({set.bindir / "postgres", "-C", name, "-D", set.config});
-  };
+  if (has_unlogged_data(set))
+    throw fault("it has unlogged tables, which each restart or failover would empty. Run ALTER TABLE ... SET LOGGED "
+                "for them, or TRUNCATE");
+  const auto configured = [&](const char* name) { return configured_value(set, name); };
   if (configured("wal_level") == "minimal" || parse_integer(configured("max_wal_senders")) < 5U)
     throw fault("replication needs wal_level = replica and max_wal_senders = 5, or more. Change postgresql.conf");
   if (fs::weakly_canonical(configured("hba_file")) != fs::weakly_canonical(set.config / "pg_hba.conf"))
     throw fault("hba_file must be pg_hba.conf in " + set.config.string());
   if (!server_pid(set)) return;
   try {
-    session(local_conninfo(set)).rows("SELECT FROM pg_authid");
-    session(local_conninfo(set) + " replication=true").rows("IDENTIFY_SYSTEM");
+    session(local_conninfo(set) + " replication=database").rows("SELECT FROM pg_authid");
   } catch (const fault& e) {
-    throw fault(
-        fmt::format("add `local postgres,replication {} peer` to the top of pg_hba.conf: {}", set.user, e.what()));
+    throw fault(fmt::format("add `local postgres {} peer` to the top of pg_hba.conf: {}", set.user, e.what()));
   }
 }
 

@@ -156,7 +156,7 @@ void add_copy_findings(std::vector<finding>& out, const cluster::state& s, const
     if (!cluster::has_healthy_instance(s, set, copy.node)) continue;
     say(finding_kind::replica_rebuilding, activity_text(copy));
     if (set.primary.empty() || cluster::acting_session(s, set.primary))
-      say(finding_kind::replica_blocked, copy.obstacle);
+      say(copy.node == set.primary ? finding_kind::commits_blocked : finding_kind::replica_blocked, copy.obstacle);
     say(finding_kind::data_kept, join_names(copy.kept));
   }
 }

@@ -72,6 +72,8 @@ TEST_CASE("status says what a replica does with its data, until its instance is 
   CHECK(c.found(finding_kind::replica_blocked).value().cause == "the disk is full");
   c.fence("n3");
   CHECK(c.set().copies.empty());
+  c.report("n1", {replication::report{c.db, 0, replication::copy_state{.obstacle = "it has no replica"}}});
+  CHECK(c.found(finding_kind::commits_blocked).value().what == "db on n1 confirms no commits: it has no replica");
 }
 
 } // namespace troupe::console::sync_set_findings_test
