@@ -222,5 +222,6 @@ def test_without_quorum_a_required_track_takes_the_whole_group_down_until_it_rec
         set_health(pair.other, True)
         pair.wire.expect(pair.other.name)
     pair.await_log(pair.other)
-    recorded = pair.c.wait("the outage is recorded", pair.outages)
-    assert [sorted(each["name"] for each in outage["resources"]) for outage in recorded] == [["vip", "vip6"]]
+    # The track's failure reaches the log before the node's report of both addresses.
+    pair.c.wait("one outage has both addresses", lambda: [["vip", "vip6"]] == [
+        sorted(each["name"] for each in outage["resources"]) for outage in pair.outages()])

@@ -7,7 +7,6 @@
 #include "conf/file.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/config/virtual_ip.hpp"
-#include "messages/findings/kinds.hpp"
 #include "messages/replication/text.hpp"
 #include "messages/types/text.hpp"
 #include "tools/troupe/catalog/check_client.hpp"
