@@ -99,6 +99,7 @@ prometheus_dep = [dependency('prometheus-cpp-core', include_type: 'system'),
   dependency('prometheus-cpp-pull', include_type: 'system')]
 civetweb_dep = cxx.find_library('civetweb', has_headers: ['civetweb.h'])
 nettle_dep = dependency('nettle', include_type: 'system')
+curl_dep = dependency('libcurl', include_type: 'system').partial_dependency(compile_args: true) # loaded at run time
 mnl_dep = dependency('libmnl', include_type: 'system')
 ncurses_dep = dependency('ncursesw', include_type: 'system')
 # For the simulator, a seventh of whose time glibc's malloc takes. The sanitizers bring an allocator of their own.
@@ -135,7 +136,7 @@ libraries = {
   'values': ['s'],
   'conf': ['s', [toml_dep, json_dep]],
   'loop': ['s', [uv_dep]],
-  'host': ['s', [uv_dep, mnl_dep]],
+  'host': ['s', [uv_dep, mnl_dep, curl_dep]],
   'sbd': ['s'],
   'agents': ['s', [pugixml_dep, json_dep]],
   'env': ['s'],

@@ -1,6 +1,7 @@
 # How to start, stop, monitor: OCF agents, fence agents, their metadata, the process runner.
 
 host_sources += files(
+  'health/direct_checks.cpp',
   'runner/cgroups.cpp',
   'runner/claim.cpp',
   'runner/launcher.cpp',
@@ -65,6 +66,7 @@ unit_tests += [['agents', files(
   'fence/fence.test.cpp',
   'fence/parameters.test.cpp',
   'fence/sbd/layout.test.cpp',
+  'health/direct_checks.test.cpp',
   'lsb/script.test.cpp',
   'metadata.test.cpp',
   'plain_command/container_client.test.cpp',

@@ -42,6 +42,7 @@ struct command {
   duration grace{};
   bool output_is_prose = false; // no program parses it, so every secret of the node can be masked in it
   bool merges_output = false;   // standard output goes to standard error, of which the end is kept
+  std::string url{};            // the program only requests this URL, so health::direct_checks may do so instead
 };
 
 struct exited {

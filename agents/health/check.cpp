@@ -1,6 +1,7 @@
 #include "agents/health/check.hpp"
 
 #include "agents/text.hpp"
+#include "messages/config/virtual_ip.hpp"
 
 #include <cerrno>
 #include <sstream>
@@ -20,6 +21,15 @@ static std::string expanded(std::string text, const local_node& node) {
   return text;
 }
 
+// libcurl knows `localhost` without a lookup.
+static bool is_plain_http(std::string_view url) {
+  constexpr std::string_view scheme = "http://";
+  if (!url.starts_with(scheme)) return false;
+  url.remove_prefix(scheme.size());
+  const auto host = url.starts_with('[') ? url.substr(1, url.find(']') - 1) : url.substr(0, url.find_first_of(":/?#"));
+  return host == "localhost" || config::parse_virtual_ip(host);
+}
+
 // The URL may contain a token, so curl reads it from standard input.
 static void set_http_call(command& out, const std::string& url, local_node node) {
   if (node.address.find(':') != std::string::npos) node.address = "[" + node.address + "]";
@@ -28,6 +38,7 @@ static void set_http_call(command& out, const std::string& url, local_node node)
   out.arguments = {curl,          "--disable", "--silent",  "--show-error",  "--fail", "--globoff", "--proto",
                    "=http,https", "--output",  "/dev/null", "--dump-header", "-",      "--config",  "-"};
   out.input = "url " + curl_word(expanded(url, node)) + "\n";
+  if (is_plain_http(expanded(url, node))) out.url = expanded(url, node);
 }
 
 // The status after any interim responses (1xx); 0: there is none.
@@ -42,11 +53,13 @@ static int final_status(const std::string& headers) {
   return 0;
 }
 
-static std::vector<std::string> tcp_arguments(const std::string& endpoint, const local_node& node) {
+static void set_tcp_call(command& out, const std::string& endpoint, const local_node& node) {
   auto colon = endpoint.rfind(':');
   auto host = expanded(endpoint.substr(0, colon), node);
   std::erase_if(host, [](char c) { return c == '[' || c == ']'; });
-  return {bash, "--norc", "-c", R"(: <>"/dev/tcp/$1/$2")", "tcp", host, endpoint.substr(colon + 1)};
+  out.arguments = {bash, "--norc", "-c", R"(: <>"/dev/tcp/$1/$2")", "tcp", host, endpoint.substr(colon + 1)};
+  if (config::parse_virtual_ip(host))
+    out.url = std::string(tcp_scheme) + (host.contains(':') ? "[" + host + "]" : host) + endpoint.substr(colon);
 }
 
 command program_for(const config::health_check& check, const local_node& node,
@@ -54,7 +67,7 @@ command program_for(const config::health_check& check, const local_node& node,
   command out{{}, {}, {}, check.timeout, kill_grace};
   if (check.command.empty()) {
     if (check.http.empty())
-      out.arguments = tcp_arguments(check.tcp, node);
+      set_tcp_call(out, check.tcp, node);
     else
       set_http_call(out, check.http, node);
     return out;

@@ -1,13 +1,15 @@
 // The health check of a resource: which program performs it, and what its result means. Pure.
 //
-// Every kind of check is a child process (curl, bash's /dev/tcp, or the user's command), so name lookups, TLS and a
-// frozen peer cannot block the daemon, and the runner's timeout ends all of them.
+// Every kind of check is a program (curl, bash's /dev/tcp, or the user's command), so that the runner's timeout can end
+// a name lookup or TLS. Checks that need neither also have a URL, for direct_checks.hpp.
 #pragma once
 
 #include "agents/processes.hpp"
 #include "messages/config/config.hpp"
 
 namespace troupe::agents::health {
+
+inline constexpr std::string_view tcp_scheme = "tcp://"; // in command::url
 
 struct local_node {
   std::string name, address; // replace {node} and {address}

@@ -9,6 +9,7 @@
 #include "actors/env/posix_watchdog.hpp"
 #include "actors/node/charter_files.hpp"
 #include "actors/threads/loop_scheduler.hpp"
+#include "agents/health/direct_checks.hpp"
 #include "agents/address/linux_host.hpp"
 #include "agents/ocf/cluster_commands.hpp"
 #include "agents/ocf/operation.hpp"
@@ -106,6 +107,7 @@ struct world {
   std::unique_ptr<env::posix_disk> runtime_disk; // may be null
   loop::event_loop runner_loop;
   agents::process_runner processes;
+  agents::health::direct_checks checks{processes};
   env::posix_entropy entropy;
   env::posix_calendar calendar;
   env::posix_watchdog watchdog_device;
@@ -178,7 +180,7 @@ ending live(caf::actor_system& system, loop::event_loop& on, world& real, settin
   keyring keys(what.node.name, conf::identity(what.node.identity_seed), variables);
   what.node.local_secrets = [&keys] { return keys.confidential(); };
   agents::secret_processes processes(
-      real.processes, [&keys](const std::string& name) { return keys.find(name); }, variables, what.node.local_secrets);
+      real.checks, [&keys](const std::string& name) { return keys.find(name); }, variables, what.node.local_secrets);
   what.node.on_applied = [&keys](const node::applied_command& c) { keys.follow(c); };
   env::environment environment{real.network, *real.disk, processes, real.entropy, real.calendar, log, what.host,
                                what.watchdog.empty() ? nullptr : &real.watchdog, real.addresses.get()};
