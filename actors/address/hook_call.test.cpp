@@ -1,5 +1,7 @@
 #include "actors/address/hook_call.hpp"
 
+#include "actors/address/stuck_runs.hpp"
+
 #include <doctest/doctest.h>
 
 namespace troupe::address::hook_call_test {
@@ -15,6 +17,17 @@ TEST_CASE("the failure of a hook is one masked line that ends with the end of it
   CHECK(cause.starts_with("exit code 3: "));
   CHECK(cause.ends_with("x; refused " + std::string(conf::mask)));
   CHECK(cause.size() < 640);
+}
+
+TEST_CASE("a hook that cannot be killed gets no second scope, until it has ended") {
+  stuck_runs runs;
+  runs.ended("/nfs/hook", "run-1", agents::stuck{"in uninterruptible sleep"});
+  CHECK(runs.scope_for("/nfs/hook", "run-2") == "run-1");
+  CHECK(runs.scope_for("/usr/bin/other", "run-2") == "run-2");
+  runs.ended("/nfs/hook", "run-1", agents::not_started{EBUSY, "left over"});
+  CHECK(runs.scope_for("/nfs/hook", "run-3") == "run-1");
+  runs.ended("/nfs/hook", "run-1", agents::exited{});
+  CHECK(runs.scope_for("/nfs/hook", "run-4") == "run-4");
 }
 
 } // namespace troupe::address::hook_call_test

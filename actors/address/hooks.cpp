@@ -4,6 +4,7 @@
 #include "actors/address/hook_records.hpp"
 #include "actors/address/hook_states.hpp"
 #include "actors/address/messages.hpp"
+#include "actors/address/stuck_runs.hpp"
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/watching/observed.hpp"
@@ -44,6 +45,7 @@ struct hooked_address {
   hook_state_watch watch;
   hook_queue queue;
   std::optional<hook_run> run{};
+  stuck_runs stuck{};
   std::string served_ip{}; // while it is active, and until the hooks of the next state have run
 };
 
@@ -148,8 +150,8 @@ void launch_runs(hooks_actor* self) {
     const auto& what = a.run->what;
     say(state, env::log_level::info,
         fmt::format("{} is {}: running {}", name.text, name_of(what.state), what.what.command.at(0)));
-    const auto& scope = a.run->scope.emplace(
-        agents::scope_name{slice_of(name), fmt::format("run-{:016x}", state.env->entropy.number())});
+    const auto fresh = fmt::format("run-{:016x}", state.env->entropy.number());
+    const auto& scope = a.run->scope.emplace(slice_of(name), a.stuck.scope_for(what.what.command.at(0), fresh));
     // After a change of `ip`, the hook that releases the address needs the old one.
     if (what.state == hook_state::active) a.served_ip = a.subject.ip;
     const auto& ip = a.served_ip.empty() ? a.subject.ip : a.served_ip;
@@ -165,6 +167,7 @@ void on_run_end(hooks_actor* self, const run_ended& e) {
   if (found == state.addresses.end()) return;
   auto& a = found->second;
   if (!a.run || a.run->scope != e.scope || a.run->is_being_killed != e.was_killed) return;
+  a.stuck.ended(a.run->what.what.command.at(0), e.scope.scope, e.how);
   auto failure = e.was_killed ? "killed, because the state had changed" : hook_failure_in(e.how, state.passwords);
   if (failure)
     say(state, env::log_level::warning,
