@@ -30,6 +30,10 @@ public:
     return all;
   }
   [[nodiscard]] bool has(const std::string& ip) const { return entries_.contains(ip); }
+  [[nodiscard]] bool has(const config::virtual_ip& address) const {
+    const auto found = entries_.find(address.ip);
+    return found != entries_.end() && found->second.address == address;
+  }
   void is_gone(const std::string& ip) { entries_.erase(ip); }
   template <class Predicate>
   void keep_only(Predicate keeps) {

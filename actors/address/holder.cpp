@@ -11,6 +11,10 @@ static constexpr duration host_retry_pause = std::chrono::seconds{1};
 void holder::follow(const lease_record* lease, log_index version, log_index applied, instant now) {
   applied_ = applied;
   lease_ = lease != nullptr ? std::optional(*lease) : std::nullopt;
+  kept_.clear();
+  if (lease_)
+    for (const auto& held : lease_->addresses)
+      if (held.how != protection::surplus) kept_.insert(held.ip.ip);
   version_ = version;
   renewal_.follow(lease, now);
   firewall_retry_.reset();
@@ -228,10 +232,8 @@ duration holder::renewal_margin() const {
 
 std::vector<output> holder::next(instant now) {
   end_hopeless_calls(now);
-  announcer_.keep_only([this](const std::string& ip) {
-    const auto has_ip = [&](const held_address& held) { return held.ip.ip == ip && held.how != protection::surplus; };
-    return order_for(ip) == order_kind::serve || (lease_ && std::ranges::any_of(lease_->addresses, has_ip));
-  });
+  announcer_.keep_only(
+      [this](const std::string& ip) { return kept_.contains(ip) || order_for(ip) == order_kind::serve; });
   for (auto& address : announcer_.due(now))
     if (!bugs_.skips_announcements && !is_being_removed(address.ip)) out_.emplace_back(announce{std::move(address)});
   if (auto asked = renewal_.to_send(now)) out_.emplace_back(std::move(*asked));

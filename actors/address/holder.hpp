@@ -69,6 +69,9 @@ public:
   void obey(orders given, instant now); // before each next()
   void give_up_addresses();             // removes all that have a gate; otherwise one that leaves the record stays
   void request(std::uint64_t id, call what, instant now); // replaces a waiting call for the same resource
+  // The monitors of all served addresses share one survey. True: this one has succeeded, and needs no request().
+  [[nodiscard]] bool passes_by_survey(const call& what, instant now) const;
+  [[nodiscard]] bool renews_survey(instant now); // true: call next()
   void answered(const node_name& voter, const lease_answer& answer, instant now);
   void peer_returned(instant now) { announcer_.begin_again(now); }
   void links_changed() { must_survey_ = true; }
@@ -175,6 +178,7 @@ private:
   planted_bugs bugs_;
   std::optional<log_index> applied_; // unset: not joined yet
   std::optional<lease_record> lease_;
+  std::set<std::string> kept_; // its IP addresses that are not surplus
   log_index version_;
 
   std::optional<gates> gates_;      // as last requested; unset: not read yet
@@ -187,6 +191,7 @@ private:
 
   bool must_survey_ = false;
   std::optional<instant> survey_pause_;
+  instant surveyed_at_{};
   std::set<config::virtual_ip> missing_; // they were served, and something else has removed them
   std::vector<std::string> restored_;
 

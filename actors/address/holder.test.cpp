@@ -137,6 +137,42 @@ TEST_CASE("an address that another program has removed returns only while it is 
   CHECK(m.present == returns);
 }
 
+TEST_CASE("a recent survey answers the monitor of an address that is served") {
+  machine m;
+  m.start();
+  const auto passes = [&](const config::virtual_ip& address = ip) {
+    return m.core.passes_by_survey({action::monitor, vip, address, 20s, m.version}, m.now);
+  };
+  m.pass(1s);
+  REQUIRE(passes());
+  CHECK_FALSE(passes({ip.ip, 16}));
+  CHECK_FALSE(m.core.renews_survey(m.now));
+  SUBCASE("it is too old") {
+    m.pass(3s);
+    CHECK_FALSE(passes());
+    CHECK(m.core.renews_survey(m.now));
+    m.settle();
+    CHECK(passes());
+    return;
+  }
+  SUBCASE("it has not seen the address") {
+    m.present = false;
+    m.core.links_changed();
+    REQUIRE(std::holds_alternative<inspect>(m.core.next(m.now).back()));
+    m(inspect{{.addresses = {ip}}});
+  }
+  SUBCASE("a stop is waiting") {
+    m.core.request(1, {action::stop, vip, ip, 20s, m.version}, m.now);
+  }
+  SUBCASE("the address is stopped") {
+    m.run(action::stop);
+  }
+  SUBCASE("the lease has expired") {
+    m.expire();
+  }
+  CHECK_FALSE(passes());
+}
+
 TEST_CASE("a start waits for the grants, and fails with the cause") {
   machine m;
   m.reachable = {n1};

@@ -8,6 +8,27 @@ namespace troupe::address {
 // So that a program which removes the address at once cannot keep the daemon busy.
 static constexpr duration survey_pause = std::chrono::milliseconds{100};
 
+// The host also reports each change of an address at once.
+static constexpr duration survey_renewed_after = std::chrono::milliseconds{1500};
+static constexpr duration survey_valid_for = 2 * survey_renewed_after;
+
+bool holder::passes_by_survey(const call& c, instant now) const {
+  if (c.what != action::monitor || c.as_of == log_index{} || applied_ < c.as_of) return false;
+  if (now >= surveyed_at_ + survey_valid_for || !renewal_.is_running(now)) return false;
+  const auto& ip = c.address.ip;
+  const auto known = known_.find(c.resource);
+  const auto* busy = std::get_if<open_call>(&busy_);
+  const auto is_its = [&](const open_call& other) { return other.what.address.ip == ip; };
+  return announcer_.has(c.address) && known != known_.end() && known->second == ip && !missing_.contains(c.address) &&
+         !leftovers_.contains(ip) && !stopped_.contains(c.resource) && order_for(ip) == order_kind::leave &&
+         !resuming_.contains(ip) && (busy == nullptr || !is_its(*busy)) && std::ranges::none_of(calls_, is_its);
+}
+
+bool holder::renews_survey(instant now) {
+  if (now < surveyed_at_ + survey_renewed_after || std::holds_alternative<surveying>(busy_)) return false;
+  return !std::exchange(must_survey_, true);
+}
+
 bool holder::may_restore(const std::string& ip) const {
   if (!lease_ || !gates_ || !announcer_.has(ip) || leftovers_.contains(ip) || bugs_.leaves_removed) return false;
   const auto installed = gates_->find(ip);
@@ -48,6 +69,7 @@ void holder::saw(const config::virtual_ip& address, const agents::address::addre
 
 void holder::survey_done(const surveying& asked, const result<agents::address::survey>& found, instant now) {
   if (!found) return; // the monitors will tell
+  surveyed_at_ = now;
   for (std::size_t i = 0; i < asked.addresses.size(); ++i)
     if (announcer_.has(asked.addresses[i].ip)) saw(asked.addresses[i], found->addresses.at(i), now);
 }

@@ -248,9 +248,15 @@ caf::behavior keeper(keeper_actor* self, env::environment* env, const watching::
       },
       [=](const links::delivered& d) { detail::on_message(self, d); },
       [=](run_call& r) {
+        const auto now = env::now_of(self);
+        const bool surveys = r.what.what == action::monitor && self->state.holds->renews_survey(now);
+        if (self->state.holds->passes_by_survey(r.what, now)) {
+          r.on_end(agents::exited{});
+          return surveys ? detail::settle(self) : void();
+        }
         const auto id = ++self->state.last_call;
         self->state.calls.emplace(id, std::move(r.on_end));
-        self->state.holds->request(id, std::move(r.what), env::now_of(self));
+        self->state.holds->request(id, std::move(r.what), now);
         detail::settle(self);
       },
       [=](const host_answered& h) {
