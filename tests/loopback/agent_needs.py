@@ -133,3 +133,26 @@ def test_a_wrong_command_is_refused_before_it_is_stored(c):
         answer = c["n1"].troupe("resource", "add", "worker", *words)
         assert answer.status == status and text in answer.err, (words, answer)
     assert "resource" not in tomllib.loads(c["n1"].troupe("config").out)
+
+
+def test_cached_metadata_is_used_for_changes_but_refuses_nothing(c, agents):
+    """The agent's parameters come from a file that it includes, so its own file does not change."""
+    calls, included = c.folder / "calls", c.folder / "parameters"
+    included.write_text("")
+    executable(agents / "test/cached", f'#!/bin/sh\n[ "$1" = meta-data ] || exit 7\necho >>{calls}\n'
+               f'echo "<resource-agent name=\'cached\'><parameters>$(cat {included})</parameters></resource-agent>"\n')
+    for node in c:
+        node.write_config(**{"resource-agents": f'["{agents}"]'})
+    c.form(fencing='"off"')
+    assert c["n1"].troupe("resource", "add", "db", "ocf:test:cached", "--stopped").status == 0
+
+    def asks_no_agent():
+        before = calls.read_text()
+        assert c["n1"].troupe("set", "resource.db.priority", len(before), "--dry-run").status == 0
+        return calls.read_text() == before
+
+    c.wait("the metadata is cached", asks_no_agent)
+    included.write_text("<parameter name='port' required='1'/>")
+    refused = c["n1"].troupe("set", "resource.db.params.prot", "1", "--dry-run")
+    assert "port" in refused.err, refused
+    assert c["n1"].troupe("set", "resource.db.params.port", "1", "--dry-run").status == 0

@@ -19,6 +19,7 @@
 #include "messages/config/secret_reference.hpp"
 #include "messages/config/storage_fencing.hpp"
 #include "messages/types/printable.hpp"
+#include "tools/troupe/metadata_cache.hpp"
 #include "tools/troupe/request_warnings.hpp"
 #include "tools/troupe/run_briefly.hpp"
 #include "tools/troupe/unit_check.hpp"
@@ -36,12 +37,18 @@ namespace agent_detail {
 
 using described = result<agents::metadata>;
 
-described ask(const result<agents::command>& call) {
+// `cache_hits`: counts them; nullptr: the agent is asked in any case.
+described ask(const result<agents::command>& call, unsigned* cache_hits) {
   if (!call) return failure(call.error().text);
+  const metadata_cache cache(*call);
+  const auto cached = cache.read();
+  if (cached && cache_hits != nullptr)
+    if (auto read = agents::parse_metadata(*cached)) return ++*cache_hits, *read;
   auto said = run_briefly(*call, metadata_time);
   if (!said) return failure("cannot read its metadata: " + said.error().text);
   auto read = agents::parse_metadata(*said);
   if (!read) return failure("cannot read its metadata: " + read.error().text);
+  if (cached != *said) cache.write(*said);
   return *read;
 }
 
@@ -105,7 +112,7 @@ std::optional<conf::finding> way_out(const conf::key_path& key, const std::strin
                        "did you mean '" + near + "'? Ignore this if it is installed on the nodes that will run it"};
 }
 
-described of(const config::agent_ref& agent, const console::agent_folders& folders) {
+described of(const config::agent_ref& agent, const console::agent_folders& folders, unsigned* cache_hits = nullptr) {
   auto where = resource_agents(folders);
   where.variables = conf::local_environment();
   agents::ocf::operation op;
@@ -113,10 +120,10 @@ described of(const config::agent_ref& agent, const console::agent_folders& folde
   op.resource = "check";
   op.action = "meta-data";
   op.timeout = metadata_time;
-  return ask(agents::ocf::call(where, op, metadata_time));
+  return ask(agents::ocf::call(where, op, metadata_time), cache_hits);
 }
 
-described of(const std::string& fence_agent, const console::agent_folders& folders) {
+described of(const std::string& fence_agent, const console::agent_folders& folders, unsigned* cache_hits = nullptr) {
   auto program = agents::fence::find(fence_agents(folders), fence_agent);
   if (!program) return failure(program.error().text);
   agents::fence::call_of call;
@@ -125,21 +132,22 @@ described of(const std::string& fence_agent, const console::agent_folders& folde
   call.timeout = call.grace = metadata_time;
   auto where = fence_agents(folders);
   where.variables = conf::local_environment();
-  return ask(agents::fence::call(where, call));
+  return ask(agents::fence::call(where, call), cache_hits);
 }
 
 // Each agent is asked once.
 class asker {
 public:
-  explicit asker(const console::agent_folders& folders)
-    : folders_(folders) {}
+  asker(const console::agent_folders& folders, unsigned* cache_hits)
+    : folders_(folders)
+    , cache_hits_(cache_hits) {}
 
   // `key`: where the file names it.
   template <class Agent>
   const agents::metadata* metadata_of(const Agent& agent, const std::string& name, const conf::key_path& key) {
     auto [at, fresh] = asked_.try_emplace(name, failure(""));
     if (fresh) {
-      at->second = of(agent, folders_);
+      at->second = of(agent, folders_, cache_hits_);
       if (at->second) agents::add_traits(out.traits, agent, *at->second);
       if (at->second)
         out.checked.push_back(name);
@@ -214,6 +222,7 @@ private:
   }
 
   const console::agent_folders& folders_;
+  unsigned* cache_hits_;
   std::map<std::string, described> asked_;
 };
 
@@ -264,9 +273,9 @@ void check_command(const config::resource& r, std::vector<conf::finding>& found)
 
 } // namespace agent_detail
 
-agent_check check_agents(const config::cluster& c, const console::agent_folders& folders,
-                         const config::cluster* in_force) {
-  agent_detail::asker all(folders);
+static agent_check check_agents(const config::cluster& c, const console::agent_folders& folders,
+                                const config::cluster* in_force, unsigned* cache_hits) {
+  agent_detail::asker all(folders, cache_hits);
   std::map<config::agent_ref, std::vector<conf::finding>> scanned;
   const config::model resolved(c);
   const auto units = agents::systemd::units_of(c);
@@ -303,6 +312,19 @@ agent_check check_agents(const config::cluster& c, const console::agent_folders&
     all.judge_device(d, m, known);
   }
   return std::move(all.out);
+}
+
+agent_check check_agents(const config::cluster& c, const console::agent_folders& folders,
+                         const config::cluster* in_force) {
+  return check_agents(c, folders, in_force, nullptr);
+}
+
+agent_check check_agents_quickly(const config::cluster& c, const console::agent_folders& folders,
+                                 const config::cluster* in_force) {
+  unsigned cache_hits = 0;
+  auto out = check_agents(c, folders, in_force, &cache_hits);
+  const bool is_refused = std::ranges::contains(out.found, conf::severity::error, &conf::finding::level);
+  return is_refused && cache_hits > 0 ? check_agents(c, folders, in_force) : out;
 }
 
 result<agents::metadata> read_metadata(const config::agent_ref& agent, const console::agent_folders& folders) {

@@ -31,6 +31,10 @@ struct agent_check {
 agent_check check_agents(const config::cluster& c, const console::agent_folders& folders,
                          const config::cluster* in_force = nullptr);
 
+// The same with metadata_cache.hpp. Cached metadata never causes an error, because the agents are then asked again.
+agent_check check_agents_quickly(const config::cluster& c, const console::agent_folders& folders,
+                                 const config::cluster* in_force);
+
 result<agents::metadata> read_metadata(const config::agent_ref& agent, const console::agent_folders& folders);
 
 result<agents::metadata> read_metadata(const std::string& fence_agent, const console::agent_folders& folders);

@@ -9,6 +9,7 @@ command_sources += files(
   'commands/actors.cpp',
   'added_sections.cpp',
   'agent_check.cpp',
+  'metadata_cache.cpp',
   'commands/alert.cpp',
   'commands/apply.cpp',
   'commands/attribute.cpp',
