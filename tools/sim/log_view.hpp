@@ -50,7 +50,8 @@ private:
   tables_of<cluster::member_key, cluster::inventory_key, cluster::holder_key, cluster::assignment_key,
             cluster::attempt_key, cluster::failure_key, cluster::directive_key, cluster::attribute_key,
             cluster::ticket_key, cluster::token_key, cluster::evacuation_key, cluster::lease_key,
-            cluster::operation_key, cluster::address_lease_key, cluster::sync_set_key, cluster::replica_scores_key>
+            cluster::operation_key, cluster::address_lease_key, cluster::sync_set_key, cluster::replica_scores_key,
+            cluster::definition_key>
       tables_;
   config::cluster config_;
   std::vector<voter> voters_;

@@ -176,7 +176,17 @@ bool waits_for_value_in_use(const situation& w, const config::resource& r) {
             (" " + real.parameters + " ").find(" " + parameter_text({parameter}) + " ") != std::string::npos)
           return true;
     }
-  return false;
+  // A node that is lost and not fenced may have one.
+  return std::ranges::any_of(w.log().all<cluster::holder_key>(), [&](const auto& h) {
+    const auto* former = w.log().find(cluster::definition_key{h.first.resource, h.second.value.definition});
+    const auto* present = w.log().resource(h.first.resource.text);
+    const auto has_given_up = [&](const auto& parameter) {
+      return std::ranges::contains(former->params, parameter) &&
+             (present == nullptr || !std::ranges::contains(present->params, parameter));
+    };
+    return former != nullptr && h.first.resource != r.name && w.log().template is<cluster::lost>(h.first.node) &&
+           std::ranges::any_of(r.params, has_given_up);
+  });
 }
 
 // A new instance of a healthy clone does not wait for a single resource that starts after the clone on another node.

@@ -28,7 +28,7 @@ public:
       auto& clock = open_.insert(*before.try_emplace(d, at).first).first->second;
       if (!world_.quorum().contains(d.node) || is_left_alone(world_, d.resource, d.node) ||
           is_blocked(world_, d.resource) || waits_for_blocked_stop(world_, d.resource) ||
-          retry_waits_for_action(d, clock.since()))
+          retry_waits_for_action(d, clock.since()) || is_written_off(d))
         continue;
       count_case();
       if (!is_in_progress(world_, d.resource) && clock.count(world_))
@@ -87,6 +87,16 @@ private:
     case rolling: break; // only stores the client's progress
     }
     return {};
+  }
+
+  // After a failed stop, the node was fenced from storage, which the resource accepts as proof.
+  [[nodiscard]] bool is_written_off(const duty& d) const {
+    const auto* failed = world_.log().find(cluster::failure_key{resource_name{d.resource}, d.node});
+    const auto is_its = [&](const auto& h) { return h.first.resource.text == d.resource && h.first.node == d.node; };
+    return failed != nullptr && failed->operation == cluster::failed_operation::stop &&
+           world_.log().lacks_storage(d.node) &&
+           std::ranges::contains(world_.log().resource(d.resource)->accepts, config::proof_kind::storage) &&
+           std::ranges::none_of(world_.log().all<cluster::holder_key>(), is_its);
   }
 
   // The retry of a failed fence request leaves room for the actions on its target (docs/reference/fencing.md).
