@@ -79,8 +79,9 @@ answer monitor(const record& state) {
   if (!found) return {code::generic, found.error().text};
   if (!*found) return {code::not_running};
   const processes& started = **found;
+  const bool has_supervisor = is_running(started.supervisor); // first, because it ends right after the program
   if (is_running(started.program)) {
-    if (is_running(started.supervisor)) return {};
+    if (has_supervisor) return {};
     return {code::generic, fmt::format("{} was killed, so the program's output is lost", supervisor_name)};
   }
   // The daemon calls as soon as the program has exited, which is before the supervisor has seen it.
