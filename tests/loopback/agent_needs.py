@@ -135,7 +135,7 @@ def test_a_wrong_command_is_refused_before_it_is_stored(c):
     assert "resource" not in tomllib.loads(c["n1"].troupe("config").out)
 
 
-def test_cached_metadata_is_used_for_changes_but_refuses_nothing(c, agents):
+def test_only_the_agents_of_changed_sections_are_asked_again(c, agents):
     """The agent's parameters come from a file that it includes, so its own file does not change."""
     calls, included = c.folder / "calls", c.folder / "parameters"
     included.write_text("")
@@ -144,15 +144,15 @@ def test_cached_metadata_is_used_for_changes_but_refuses_nothing(c, agents):
     for node in c:
         node.write_config(**{"resource-agents": f'["{agents}"]'})
     c.form(fencing='"off"')
-    assert c["n1"].troupe("resource", "add", "db", "ocf:test:cached", "--stopped").status == 0
+    for name, agent in (("db", "cached"), ("other", "plain")):
+        assert c["n1"].troupe("resource", "add", name, f"ocf:test:{agent}", "--stopped").status == 0
 
-    def asks_no_agent():
+    def skips_the_agent():
         before = calls.read_text()
-        assert c["n1"].troupe("set", "resource.db.priority", len(before), "--dry-run").status == 0
+        assert c["n1"].troupe("set", "resource.other.priority", 1, "--dry-run").status == 0
         return calls.read_text() == before
 
-    c.wait("the metadata is cached", asks_no_agent)
+    c.wait("the metadata is cached", skips_the_agent)
     included.write_text("<parameter name='port' required='1'/>")
-    refused = c["n1"].troupe("set", "resource.db.params.prot", "1", "--dry-run")
-    assert "port" in refused.err, refused
-    assert c["n1"].troupe("set", "resource.db.params.port", "1", "--dry-run").status == 0
+    answer = c["n1"].troupe("set", "resource.db.priority", 1, "--dry-run", "--verbose")
+    assert "port" in answer.err, answer

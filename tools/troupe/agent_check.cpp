@@ -29,6 +29,7 @@
 #include <filesystem>
 #include <map>
 #include <optional>
+#include <set>
 #include <unistd.h>
 
 namespace troupe::cli {
@@ -321,6 +322,16 @@ agent_check check_agents(const config::cluster& c, const console::agent_folders&
 
 agent_check check_agents_quickly(const config::cluster& c, const console::agent_folders& folders,
                                  const config::cluster* in_force) {
+  if (in_force == nullptr) return check_agents(c, folders);
+  const auto changed = changed_sections(*in_force, c);
+  std::set<config::agent_ref> agents;
+  std::set<std::string> fence_agents;
+  for (const auto& r : changed.resources)
+    if (r.agent.standard == "ocf") agents.insert(r.agent);
+  for (const auto& d : changed.devices) fence_agents.insert(d.agent);
+  // This renews their entries.
+  for (const auto& each : agents) std::ignore = agent_detail::of(each, folders);
+  for (const auto& each : fence_agents) std::ignore = agent_detail::of(each, folders);
   unsigned cache_hits = 0;
   auto out = check_agents(c, folders, in_force, &cache_hits);
   const bool is_refused = std::ranges::contains(out.found, conf::severity::error, &conf::finding::level);

@@ -31,7 +31,8 @@ struct agent_check {
 agent_check check_agents(const config::cluster& c, const console::agent_folders& folders,
                          const config::cluster* in_force = nullptr);
 
-// The same with metadata_cache.hpp. Cached metadata never causes an error, because the agents are then asked again.
+// The same with metadata_cache.hpp for the agents that no changed section has. Cached metadata never causes an error,
+// because all agents are then asked again.
 agent_check check_agents_quickly(const config::cluster& c, const console::agent_folders& folders,
                                  const config::cluster* in_force);
 

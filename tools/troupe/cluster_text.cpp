@@ -157,7 +157,7 @@ template <class Read>
 cluster_file compared_with_agents(const file_options& o, Read read_it) {
   std::optional<agent_check> first; // a second call is about the active configuration
   auto what = read_it([&](const config::cluster& c) {
-    const auto present = o.no_agents || c.devices.empty() ? std::nullopt : in_force(o);
+    const auto present = o.no_agents || (c.devices.empty() && !o.changes_active) ? std::nullopt : in_force(o);
     auto checked = o.no_agents ? agent_check{}
                                : check_agents_quickly(c, daemon_agent_folders(o), present ? &*present : nullptr);
     if (!first) first = checked;

@@ -1,5 +1,6 @@
 #include "tools/troupe/metadata_cache.hpp"
 
+#include "actors/env/posix_basics.hpp"
 #include "conf/file.hpp"
 #include "conf/membership/local_files.hpp"
 #include "messages/types/digest.hpp"
@@ -15,14 +16,14 @@
 namespace troupe::cli {
 
 static constexpr std::ptrdiff_t max_cached_agents = 512; // then all entries are dropped
-static constexpr time_t unsettled_seconds = 2;           // a file that new may change again within its timestamp
+static constexpr std::chrono::seconds unsettled_for{2};  // a file that new may change again within its timestamp
 
 // Not $HOME, which under sudo may belong to another user.
 metadata_cache::metadata_cache(const agents::command& call) {
   const passwd* user = ::getpwuid(::geteuid());
   struct stat program{};
   if (user == nullptr || ::stat(call.arguments.at(0).c_str(), &program) != 0 ||
-      program.st_ctim.tv_sec + unsettled_seconds > ::time(nullptr))
+      std::chrono::seconds{program.st_ctim.tv_sec} + unsettled_for > env::posix_calendar{}.now().time_since_epoch())
     return;
   auto key = fmt::format("{} {} {}.{}\n{}", program.st_dev, program.st_ino, program.st_ctim.tv_sec,
                          program.st_ctim.tv_nsec, call.input);
