@@ -296,6 +296,7 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
         if (self->state.report_filter && !self->state.report_filter(h)) return then();
         if (auto* probe = std::get_if<command::probed>(&h.item)) add_last_service(self, *probe);
         if (auto* done = std::get_if<command::act_done>(&h.item)) follow_unserved(self, *done);
+        if (auto* result = std::get_if<command::monitored>(&h.item)) follow_unserved(self, *result);
         self->state.reports->add(h.session, std::move(h.item));
         then();
       },

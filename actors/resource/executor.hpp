@@ -250,6 +250,7 @@ boot_units told_of_units(executor_actor* self, bool refresh);
 // executor_addresses.cpp, for the records of outages
 void on_lease_starved(executor_actor* self, const address::lease_starved& told);
 executor_state::interruption& note_unserved(executor_actor* self, const instance& what, instant since);
+void follow_unserved(executor_actor* self, const command::monitored& result);
 void follow_unserved(executor_actor* self, command::act_done& done);
 void add_last_service(executor_actor* self, command::probed& probe);
 

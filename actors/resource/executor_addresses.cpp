@@ -94,6 +94,11 @@ static void note_seen(executor_state& state, const instance& what, bool is_activ
     state.seen_active.erase(what);
 }
 
+// After a failed monitor, a later stop is not the end of the service.
+void follow_unserved(executor_actor* self, const command::monitored& result) {
+  note_seen(self->state, {result.resource, result.ordinal}, result.healthy);
+}
+
 // The report of a stop is lost if the session ends first, so a later probe still has to say since when it was down.
 void follow_unserved(executor_actor* self, command::act_done& done) {
   auto& state = self->state;

@@ -159,7 +159,7 @@ std::optional<onset> evidence::of_interruption(const resource_name& resource, co
   if (const auto* probe = std::get_if<command::probed>(item_about(resource, node))) {
     if (probe->call.served_until != stamp{}) out = about(resource, node);
   } else if (joins != nullptr && joins->node == node && c_.from.why == reason::daemon_away && absent != nullptr &&
-             absent->value.of_cluster && !fails_over_in_pair(s_, resource)) {
+             absent->value.of_cluster) {
     // Only the node's daemon can remove the gate for a maintenance that has begun meanwhile.
     const auto is_new_maintenance = [&](const auto& each) {
       return each.first.kind == command::directive_kind::maintenance && each.second.version > absent->value.entry;
@@ -170,7 +170,7 @@ std::optional<onset> evidence::of_interruption(const resource_name& resource, co
         std::ranges::any_of(s_.all<directive_key>(), is_new_maintenance))
       out = with_absence(s_, {{cause_kind::no_quorum, node}}, resource, node, true);
     if (!out || out->age <= tolerate_of(s_)) return std::nullopt;
-    if (joins->ended_by != stamp{})
+    if (joins->ended_by != stamp{} && !fails_over_in_pair(s_, resource))
       out->certain_for = std::max(*out->certain_for, age_of(joins->ended_by + tolerate_of(s_)));
   }
   if (out) out->back_for = outages::span{};

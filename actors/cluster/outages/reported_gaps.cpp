@@ -113,6 +113,9 @@ void reported_gaps::cut_gaps(outages::availability& a, const std::set<node_name>
         first.back_for = std::max(*first.back_for, keeper_.now() - each.from);
     if (gap.why == gap_cause::peer && !serving.contains(node) && first.back_for == bounded(gap.ended_ago))
       first.back_for.reset();
+    // A voter that has kept the address may have been unreachable only for its peer.
+    if (gap.why == gap_cause::peer && serving.contains(node) && s_.find(absence_key{node}) == nullptr)
+      first.certain_for = first.back_for;
     keeper_.cut(a, node, first);
     if (node != told_->holder && told->is_served) {
       first.back_for = std::min(bounded(gap.ended_ago), first.age);
