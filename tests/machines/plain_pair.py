@@ -208,8 +208,8 @@ def test_the_outage_omits_the_time_in_which_a_stand_in_served_before_its_restart
         pair.wire.expect(pair.other.name)
         elapsed = time.monotonic() - began
     pair.await_log(pair.other)
-    (outage,) = pair.outages()
-    assert TOLERATE < outage["downtime_ms"] / 1000 < elapsed - served + 2 * TOLERATE
+    pair.c.wait("the link fault and the restart each have a record", lambda: len(pair.outages()) == 2)
+    assert TOLERATE < sum(each["downtime_ms"] for each in pair.outages()) / 1000 < elapsed - served + 2 * TOLERATE
 
 
 @pytest.mark.parametrize("keys", ["", pytest.param("pair-failover = true\n", marks=pytest.mark.slow)])

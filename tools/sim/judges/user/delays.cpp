@@ -176,7 +176,7 @@ bool waits_for_value_in_use(const situation& w, const config::resource& r) {
             (" " + real.parameters + " ").find(" " + parameter_text({parameter}) + " ") != std::string::npos)
           return true;
     }
-  // A node that is lost and not fenced may have one.
+  // The log may have one on a node that is lost and not fenced, or in maintenance.
   return std::ranges::any_of(w.log().all<cluster::holder_key>(), [&](const auto& h) {
     const auto* former = w.log().find(cluster::definition_key{h.first.resource, h.second.value.definition});
     const auto* present = w.log().resource(h.first.resource.text);
@@ -184,8 +184,11 @@ bool waits_for_value_in_use(const situation& w, const config::resource& r) {
       return std::ranges::contains(former->params, parameter) &&
              (present == nullptr || !std::ranges::contains(present->params, parameter));
     };
-    return former != nullptr && h.first.resource != r.name && w.log().template is<cluster::lost>(h.first.node) &&
-           std::ranges::any_of(r.params, has_given_up);
+    const auto& node = h.first.node;
+    const bool stays = w.log().template is<cluster::lost>(node) ||
+                       (present != nullptr ? is_left_alone(w, present->name.text, node)
+                                           : w.log().directive(directive_kind::maintenance, node.text) != nullptr);
+    return former != nullptr && h.first.resource != r.name && stays && std::ranges::any_of(r.params, has_given_up);
   });
 }
 

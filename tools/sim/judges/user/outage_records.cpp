@@ -305,8 +305,12 @@ private:
   void measure_doubt(instant at) {
     const auto step = at - std::exchange(measured_at_, at);
     const auto& log = world_.log();
+    // In a plain pair, a node without an instance may stand in.
+    const auto is_of_pair = [&](const auto& each) { return fails_over_in_pair(world_, each.first); };
     const bool observes_all =
-        std::ranges::all_of(log.all<cluster::holder_key>(), [&](const auto& h) { return is_observed(h.first.node); });
+        std::ranges::all_of(log.all<cluster::holder_key>(), [&](const auto& h) { return is_observed(h.first.node); }) &&
+        (std::ranges::none_of(watched_, is_of_pair) ||
+         std::ranges::all_of(world_.config().nodes, [&](const auto& n) { return is_observed(n.name); }));
     const bool was_observed = std::exchange(was_observed_, observes_all) && observes_all;
     for (auto& [name, w] : watched_) {
       const bool certain = log.resource(name) != nullptr && is_certain(w.what);
