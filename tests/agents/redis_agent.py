@@ -101,6 +101,7 @@ def test_restarted_replica_answers_only_after_it_has_synchronized(c):
 def test_offset_of_an_earlier_promotion_is_no_answer(c):
     c.form(*NODES)
     c.write(*range(20))
+    c.await_rows(list(range(20)))  # a write waits for only one replica
     c.cut_off(N3)
     c.crash(N1)
     c.position(N2)  # disconnects it, so that it synchronizes only when its agent tells it to
