@@ -1,5 +1,6 @@
 """`check` reports the options that an agent needs, and `resource add` sets them."""
 import pathlib
+import re
 import tomllib
 
 import pytest
@@ -155,4 +156,9 @@ def test_only_the_agents_of_changed_sections_are_asked_again(c, agents):
     c.wait("the metadata is cached", skips_the_agent)
     included.write_text("<parameter name='port' required='1'/>")
     answer = c["n1"].troupe("set", "resource.db.priority", 1, "--dry-run", "--verbose")
-    assert "port" in answer.err, answer
+    assert re.search(r"\bport\b", answer.err), answer
+    refused = c["n1"].troupe("set", "resource.db.params.prot", "1", "--dry-run")
+    assert refused.status != 0 and re.search(r"\bport\b", refused.err), refused
+    assert c["n1"].troupe("set", "resource.db.params.port", "1", "--dry-run").status == 0
+    included.write_text("")  # only the cache still requires the parameter
+    assert c["n1"].troupe("set", "resource.other.priority", 1, "--dry-run").status == 0

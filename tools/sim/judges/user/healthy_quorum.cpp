@@ -98,9 +98,7 @@ void healthy_quorum::update(instant now, const log_view& log, const world_health
   grey_ = degraded_ = may_wait_ = false;
   if (voters_.empty()) return;
 
-  const bool was_in_grace = seen_at_ < boot_grace_ends_;
   const auto before = std::exchange(seen_at_, now) - rejoin_time(c);
-  if (was_in_grace && before + 1s < world.since) boot_grace_ends_ = now + c.boot_grace; // a new leader counts it again
   if (std::ranges::all_of(voters_, [&](const auto& n) {
         return health.daemon_started(n, std::min(before, world.since - c.boot_grace));
       }))

@@ -305,14 +305,15 @@ private:
   void measure_doubt(instant at) {
     const auto step = at - std::exchange(measured_at_, at);
     const auto& log = world_.log();
-    // In a plain pair, a node without an instance may stand in.
-    const auto is_of_pair = [&](const auto& each) { return fails_over_in_pair(world_, each.first); };
     const bool observes_all =
-        std::ranges::all_of(log.all<cluster::holder_key>(), [&](const auto& h) { return is_observed(h.first.node); }) &&
-        (std::ranges::none_of(watched_, is_of_pair) ||
-         std::ranges::all_of(world_.config().nodes, [&](const auto& n) { return is_observed(n.name); }));
-    const bool was_observed = std::exchange(was_observed_, observes_all) && observes_all;
+        std::ranges::all_of(log.all<cluster::holder_key>(), [&](const auto& h) { return is_observed(h.first.node); });
+    const bool observes_pair =
+        std::ranges::all_of(world_.config().nodes, [&](const auto& n) { return is_observed(n.name); });
+    const bool were_holders_observed = std::exchange(was_observed_, observes_all) && observes_all;
+    const bool was_pair_observed = std::exchange(was_pair_observed_, observes_pair) && observes_pair;
     for (auto& [name, w] : watched_) {
+      // In a plain pair, a node without an instance may stand in.
+      const bool was_observed = were_holders_observed && (was_pair_observed || !fails_over_in_pair(world_, name));
       const bool certain = log.resource(name) != nullptr && is_certain(w.what);
       const bool was_certain = std::exchange(w.was_certain, certain);
       if (!w.doubts) continue;
@@ -411,7 +412,7 @@ private:
   instant last_command_at_{};
   std::map<node_name, instant> joined_at_; // of the running daemons
   instant measured_at_{};
-  bool was_observed_ = false;
+  bool was_observed_ = false, was_pair_observed_ = false;
   cluster::table<cluster::availability_key> records_;
   cluster::table<cluster::tracking_key> tracking_;
 };
