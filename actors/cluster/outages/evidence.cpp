@@ -150,28 +150,41 @@ onset evidence::of_end(const outages::availability& a, const node_name& node) {
   return {.why = {cause_kind::placement}, .is_own_fault = false};
 }
 
-// A new daemon cannot report that the gate of an address was closed. With quorum, the lease would have expired.
+// A new daemon cannot report that the gate of an address was closed. With quorum, a voter has logged the lapse.
+std::optional<onset> evidence::of_restart(const resource_name& resource, const command::node_joined& joins) const {
+  const auto& node = joins.node;
+  const auto* absent = s_.find(absence_key{node});
+  if (c_.from.why != reason::daemon_away || absent == nullptr) return std::nullopt;
+  const auto* lease = s_.find(address_lease_key{node});
+  const bool has_lapsed = lease != nullptr && !lease->value.lapsed_at.empty();
+  const bool is_guarded = std::ranges::contains(guarded_addresses(s_, node), resource, &holder_key::resource);
+  if (!absent->value.of_cluster) {
+    if (!has_lapsed || !is_guarded || fails_over_in_pair(s_, resource)) return std::nullopt;
+    const auto absent_for = span(absent->value.from, steady_time(s_, s_.now()));
+    return onset{{cause_kind::lease_expired, node},
+                 std::min(age_of(lease->value.lapsed_since) + tolerate_of(s_), absent_for)};
+  }
+  // Only the node's daemon can remove the gate for a maintenance that has begun meanwhile.
+  const auto is_new_maintenance = [&](const auto& each) {
+    return each.first.kind == command::directive_kind::maintenance && each.second.version > absent->value.entry;
+  };
+  if (!is_guarded && !has_lapsed && std::ranges::none_of(s_.all<directive_key>(), is_new_maintenance))
+    return std::nullopt;
+  auto out = with_absence(s_, {{cause_kind::no_quorum, node}}, resource, node, true);
+  if (out.age <= tolerate_of(s_)) return std::nullopt;
+  if (joins.ended_by != stamp{} && !fails_over_in_pair(s_, resource))
+    out.certain_for = std::max(*out.certain_for, age_of(joins.ended_by + tolerate_of(s_)));
+  return out;
+}
+
 std::optional<onset> evidence::of_interruption(const resource_name& resource, const node_name& node) {
   if (!is_address(s_, resource)) return std::nullopt;
   std::optional<onset> out;
   const auto* joins = std::get_if<command::node_joined>(&c_.what);
-  const auto* absent = s_.find(absence_key{node});
   if (const auto* probe = std::get_if<command::probed>(item_about(resource, node))) {
     if (probe->call.served_until != stamp{}) out = about(resource, node);
-  } else if (joins != nullptr && joins->node == node && c_.from.why == reason::daemon_away && absent != nullptr &&
-             absent->value.of_cluster) {
-    // Only the node's daemon can remove the gate for a maintenance that has begun meanwhile.
-    const auto is_new_maintenance = [&](const auto& each) {
-      return each.first.kind == command::directive_kind::maintenance && each.second.version > absent->value.entry;
-    };
-    const auto* lease = s_.find(address_lease_key{node});
-    if (std::ranges::contains(guarded_addresses(s_, node), resource, &holder_key::resource) ||
-        (lease != nullptr && !lease->value.lapsed_at.empty()) ||
-        std::ranges::any_of(s_.all<directive_key>(), is_new_maintenance))
-      out = with_absence(s_, {{cause_kind::no_quorum, node}}, resource, node, true);
-    if (!out || out->age <= tolerate_of(s_)) return std::nullopt;
-    if (joins->ended_by != stamp{} && !fails_over_in_pair(s_, resource))
-      out->certain_for = std::max(*out->certain_for, age_of(joins->ended_by + tolerate_of(s_)));
+  } else if (joins != nullptr && joins->node == node) {
+    out = of_restart(resource, *joins);
   }
   if (out) out->back_for = outages::span{};
   return out;

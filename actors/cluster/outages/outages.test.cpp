@@ -325,6 +325,20 @@ TEST_CASE("outages: an address has no lease until its restarted daemon has joine
   CHECK(c.of("vip").unplanned.count == (until_join > 0s ? 1 : 0));
 }
 
+TEST_CASE("outages: with quorum, a restart of the daemon is one only if the lease has lapsed at a voter") {
+  site c;
+  c.run("vip", "n1");
+  c.pass(1min);
+  c.restart_daemon("n1", 9s);
+  CHECK(c.all().empty());
+  c.pass(1min);
+  test::lapse(c, "n1", "n2");
+  c.pass(2s);
+  c.restart_daemon("n1", 9s);
+  CHECK(c.only().what.why.kind == cause_kind::lease_expired);
+  CHECK(c.only().downtime() == 5s);
+}
+
 TEST_CASE("outages: one in progress includes the time that neither cluster time nor a date has counted") {
   site c;
   c.crash("app", "n1");

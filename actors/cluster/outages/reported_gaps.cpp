@@ -1,6 +1,7 @@
 #include "actors/cluster/outages/reported_gaps.hpp"
 
 #include "actors/cluster/addresses/plain_pair.hpp"
+#include "actors/cluster/holdings.hpp"
 #include "actors/cluster/outages/absences.hpp"
 #include "actors/cluster/outages/terms.hpp"
 
@@ -10,6 +11,11 @@ using address::gap_cause;
 
 static outages::span bounded(outages::span age) {
   return std::clamp<outages::span>(age, {}, longest_age);
+}
+
+static bool is_first_session_of_boot(const state& s, const node_name& node) {
+  const auto* m = member_of(s, node);
+  return m != nullptr && m->boot.value == m->session.value;
 }
 
 // A node can lose its voter before it learns that the log has its start, and then reports the handover too.
@@ -59,7 +65,7 @@ onset reported_gaps::onset_of(const resource_name& resource, const address::serv
   case gap_cause::shutdown: out.why.kind = node_shutdown; break;
   case gap_cause::unfit: out.why = {address_unfit, node, resource}; break;
   case gap_cause::restart:
-    out.why.kind = node_rebooted;
+    out.why.kind = is_first_session_of_boot(s_, node) ? node_rebooted : daemon_lost;
     out.certain_for = std::max<outages::span>(age - address::save_gaps_every, *out.back_for);
     break;
   case gap_cause::unknown:

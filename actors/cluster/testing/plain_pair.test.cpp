@@ -213,6 +213,18 @@ TEST_CASE("a handover that the log has is not recorded again with the survivor's
   CHECK(c.outages()[0].downtime == 12s);
   CHECK(c.outages()[0].began == c.clock - 24s);
   CHECK(c.outages()[0].affected == 1);
+  CHECK(c.outages()[0].why.kind == outages::cause_kind::node_rebooted);
+}
+
+TEST_CASE("a restart of the survivor's daemon is not recorded as a reboot") {
+  pair_script c;
+  c.run("vip", "n2");
+  c.clock += 30s;
+  REQUIRE(c.say(command::quorum_regained{30s, {}, true}) == refusal::none);
+  c.join("n2");
+  REQUIRE(c.serves("n2", n2, {after_gaps({{30s + 10ms, 30s - 5ms}, {24s, 12s, gap_cause::restart}})}) == refusal::none);
+  REQUIRE(c.outages().size() == 1);
+  CHECK(c.outages()[0].why.kind == outages::cause_kind::daemon_lost);
 }
 
 TEST_CASE("a gap on the survivor is no relapse of a failure on the voter") {

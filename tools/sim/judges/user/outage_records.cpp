@@ -191,7 +191,8 @@ private:
   [[nodiscard]] bool awaits_report(const service& s) const {
     return std::ranges::any_of(world_.log().all<cluster::holder_key>(), [&](const auto& h) {
       const auto& node = h.first.node;
-      return h.first.resource.text == s.resource && is_confirmed(h.second.value, s) &&
+      const bool is_stopping = h.second.value.open && !reaches_log(node); // the node has not heard of the action
+      return h.first.resource.text == s.resource && (is_confirmed(h.second.value, s) || is_stopping) &&
              (world_.log().template is<cluster::joined>(node) || world_.log().template is<cluster::detached>(node)) &&
              (world_.find(s.resource, node) == nullptr || !reaches_log(node));
     });
