@@ -48,7 +48,7 @@ constexpr row rows[] = {
      &t::idle_noop,
      {3, &t::tick, 1},
      {},
-     "an idle leader checks that a quorum can still write to disk; with an odd number of healthy voters, the interval "
+     "an idle leader checks that a quorum can still write to disk; with two or an odd number of healthy voters, the interval "
      "grows to 10s"},
     {"own-index-stalled",
      &t::own_index_stalled,

@@ -78,6 +78,7 @@ struct watch_candidates {
 // take it (replica::write_progress).
 struct write_down {};
 struct written_down {};
+struct sync_journal {}; // writes a record in any case; answered with written_down only if that has succeeded
 struct ask_status {}; // answered with replica_status
 struct ask_contacts {}; // answered with contact_list
 
@@ -101,6 +102,7 @@ struct contact_list {
   bool first_fencing_round = false;  // `seeks_proof`, and not every fencing level has failed yet
   instant unproven_since{};
   bool is_half = false; // without a leader, this node belongs to exactly half of the voters
+  duration time_with_quorum{}; // since the start of this replica, under any leader
 };
 
 // --- tells those who watch ---

@@ -23,8 +23,9 @@ void contact_history::heard(instant at, duration silence) {
   if (at > heard_at_ + silence) {
     silent_from_ = last_contact();
     resumed_at_ = at;
-  } else if (at > resumed_at_ + silence) {
-    silent_from_.reset();
+  } else {
+    total_ += std::max(at - heard_at_, {});
+    if (at > resumed_at_ + silence) silent_from_.reset();
   }
   heard_at_ = std::max(heard_at_, at);
 }

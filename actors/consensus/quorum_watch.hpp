@@ -1,5 +1,5 @@
 // Decides when a node reports that it has lost or gained quorum, for the log and for alerts, and dates the loss for
-// the records of outages. Nothing else depends on it.
+// the records of outages. It also counts the time with quorum, for `boot-grace`.
 //
 // A node has quorum while it is in contact with a leader that a majority answers. An ordinary election is no loss: the
 // report waits for three times `leader_silence`, which is after an election and before resources are stopped.
@@ -27,8 +27,10 @@ class contact_history {
 public:
   void heard(instant at, duration silence);
   [[nodiscard]] instant last_contact() const { return silent_from_.value_or(heard_at_); }
+  [[nodiscard]] duration total() const { return total_; } // without the silences
 
 private:
+  duration total_{};
   instant heard_at_{}, resumed_at_{};
   std::optional<instant> silent_from_;
 };
@@ -40,6 +42,7 @@ public:
   std::optional<quorum_change> check(const replica& core, instant now);
   [[nodiscard]] const std::optional<quorum_change>& loss() const { return loss_; } // as reported; unset: none now
   [[nodiscard]] instant last_contact() const { return contact_.last_contact(); }   // with a quorum
+  [[nodiscard]] duration time_with_quorum() const { return contact_.total(); }     // since this daemon started
 
 private:
   [[nodiscard]] quorum_change count(const replica& core, bool quorate, instant now) const;

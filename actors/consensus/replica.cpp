@@ -124,6 +124,13 @@ sync_token replica::write_progress(effects& out) {
   return gate_.issued();
 }
 
+sync_token replica::test_disk(instant now, effects& out) {
+  recorded_chosen_ = log_.chosen();
+  gate_.record(chosen_record(recorded_chosen_));
+  finish(now, out);
+  return gate_.issued();
+}
+
 void replica::lose_journal(journal_id stand_in, instant now, effects& out) {
   if (!std::holds_alternative<following>(state_)) stand_down(now, limits_.leader_silence, out);
   journal_ = stand_in;

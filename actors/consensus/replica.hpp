@@ -90,6 +90,7 @@ public:
   // How far the log is chosen usually rides along with other records. This writes it now: when the token is durable, the
   // next life applies all that this one has, also if it hears no leader.
   sync_token write_progress(effects& out);
+  sync_token test_disk(instant now, effects& out); // writes a record, also if there is nothing new
 
   // The journal takes no more; nothing is durable() from here on. What it holds binds the next life. This one goes on
   // as a learner, under an id that nobody counts, so that its node can leave in order.
@@ -118,6 +119,7 @@ public:
   bool request_fencing(const node_name& target, instant now, effects& out);
   void fencing_failed(std::uint64_t round); // every device has failed: the request ends
 
+  void peers_sync_before_off(bool all) { peers_sync_before_off_ = all; }         // see may_pause_writes()
   void others_lead(bool first) { watch_.others_lead(first); }                     // see leader_watch
 
   // A restricted replica does not campaign. Returns false if nothing has changed.
@@ -316,6 +318,7 @@ private:
   std::optional<snapshot_search> search_;
   bool sole_voter_held_ = false;
   bool restricted_ = false;
+  bool peers_sync_before_off_ = false;
   bool snapshot_wanted_ = false;
   slot_number retry_snapshot_at_; // after one that was too large
   bool unfit_ = false;             // our log lacks an election: a program of a level that knows none has written it

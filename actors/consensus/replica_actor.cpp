@@ -190,13 +190,20 @@ void stop_writing_if_light(replica_actor* self) {
   state.core->lose_journal(journal_id{state.env->entropy.number() | 1}, env::now_of(self), state.effects);
 }
 
+bool is_pending(const replica_actor_state& state, sync_token token) {
+  return state.under_way.empty() ? !state.waiting.empty() && state.waiting.front().token <= token
+                                 : state.under_way.front() <= token;
+}
+
 void tell_if_written_down(replica_actor* self) {
   auto& state = self->state;
+  while (!state.disk_lost && !state.syncs.empty() && !is_pending(state, state.syncs.front().first)) {
+    state.syncs.front().second.deliver(written_down{});
+    state.syncs.erase(state.syncs.begin());
+  }
   if (!state.last_write) return;
   auto& [token, who] = *state.last_write;
-  bool not_yet = state.under_way.empty() ? !state.waiting.empty() && state.waiting.front().token <= token
-                                         : state.under_way.front() <= token;
-  if (not_yet && !state.disk_lost) return;
+  if (is_pending(state, token) && !state.disk_lost) return;
   who.deliver(written_down{});
   state.last_write.reset();
 }
@@ -351,6 +358,7 @@ caf::behavior running(replica_actor* self) {
       [=](const applied_up_to& a) {
         self->state.applied = a.slot;
         self->state.level = a.level;
+        self->state.core->peers_sync_before_off(has(a.level, feature::full_turns));
         self->state.core->seek_snapshot(a.is_provisional);
         self->state.core->applied(a.slot);
         self->state.guard->applied(a);
@@ -414,12 +422,18 @@ caf::behavior running(replica_actor* self) {
         s.last_write.emplace(s.core->write_progress(s.effects), self->make_response_promise());
         carry_out(self);
       },
+      [=](sync_journal) {
+        auto& s = self->state;
+        s.syncs.emplace_back(s.core->test_disk(now(), s.effects), self->make_response_promise());
+        carry_out(self);
+      },
       [=](ask_contacts) {
         auto& s = self->state;
         return contact_list{s.core->status().chosen, s.core->leader_heard(now()), s.core->leader_contact(),
                             seeks_proof(s), s.search_ended, s.core->quorum_blocked(now()), s.core->stalled(now()),
                             s.listening_since, s.core->unproven_voters(), seeks_proof(s) && s.failed_in != s.split.round,
-                            s.core->unproven_since(), s.split.round != 0 || s.core->is_one_of_two_voters()};
+                            s.core->unproven_since(), s.split.round != 0 || s.core->is_one_of_two_voters(),
+                            s.quorum.time_with_quorum()};
       },
       [=](ask_calendars) {
         auto& s = self->state;

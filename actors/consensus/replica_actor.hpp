@@ -76,6 +76,7 @@ struct replica_actor_state {
   std::vector<persist> waiting;   // for the disk
   std::vector<sync_token> under_way;
   std::optional<std::pair<sync_token, caf::response_promise>> last_write; // see write_down
+  std::vector<std::pair<sync_token, caf::response_promise>> syncs;        // one for each fencing actor that has asked
   bool disk_busy = false;
   bool disk_lost = false;
   bool keeps_no_log = false; // see members_are

@@ -121,10 +121,10 @@ void replica::lead(leading_state& l, instant now, effects& out) {
   prove_writing(l, now);
 }
 
-// With an even number of voters, a voter must know that its disk hangs before the link is cut, or it would fence a
-// healthy peer.
+// A half must not fence while one of its disks hangs. One of two voters tests its disk before each `off`. A larger half
+// has to know in advance.
 bool replica::may_pause_writes() const {
-  return voters_.voters().size() % 2 == 1;
+  return voters_.voters().size() % 2 == 1 || (voters_.voters().size() == 2 && peers_sync_before_off_);
 }
 
 // Doubles with each empty batch while the cluster is calm. Stall time is counted only while slots are chosen, so any

@@ -222,6 +222,11 @@ caf::behavior detector(detector_actor* self, env::environment* env, const watchi
         if (s.core) carry_out(self, s.core->admit(s.set.self, j.session, env::now_of(self), s.random));
         rearm(self);
       },
+      [=](const power_is_off& off) {
+        auto& s = self->state;
+        if (s.core) carry_out(self, s.core->convict(off.node, off.session, env::now_of(self), s.random));
+        rearm(self);
+      },
       [=](const links::delivered& d) { receive(self, d), rearm(self); },
       [=](const links::link_is&) {},
       [=](const links::host_is_up& h) { remember_host(self, h.peer); },

@@ -17,6 +17,10 @@ struct joined_as {
 struct watch_opinions {
   caf::actor who;
 };
+struct power_is_off { // see swim::convict
+  node_name node;
+  session_id session;
+};
 struct leave {};        // say goodbye: answered with departed, after leave-limit at the latest
 struct ask_opinions {}; // answered with opinion_list
 

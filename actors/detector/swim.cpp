@@ -64,6 +64,18 @@ void swim::disown(const node_name& name, session_id session) {
   if (auto found = members_.find(name); found != members_.end() && found->second.life.session == session) forget(name);
 }
 
+outputs swim::convict(const node_name& name, session_id session, instant now, random_source& random) {
+  const context c{now, random};
+  if (!begin(c)) return {};
+  const auto found = members_.find(name);
+  if (found != members_.end() && found->second.life.session == session && !must_hear_ &&
+      standing_of(found->second) == gossip::standing::suspect) {
+    become(name, found->second, {name, found->second.life, gossip::standing::faulty, opts_.self}, c);
+    last_spread_ = now - opts_.timers.gossip_interval; // an election waits for this news
+  }
+  return finish(c);
+}
+
 outputs swim::admit(const node_name& name, session_id session, instant now, random_source& random) {
   context c{now, random};
   if (!begin(c)) return {};

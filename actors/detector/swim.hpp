@@ -108,6 +108,8 @@ public:
   outputs admit(const node_name& name, session_id session, instant now, random_source& random);
   // The session is from a forked log. Its number may be above the node's next session, which would then be ignored.
   void disown(const node_name& name, session_id session);
+  // A proven plug of this suspect reads off, so the suspicion need not run out. The member can still refute that.
+  outputs convict(const node_name& name, session_id session, instant now, random_source& random);
   // A leader that hears them vouches for these, others not (any more): see above.
   outputs vouch(const std::vector<node_name>& names, instant now, random_source& random);
   // The log says who is configured at all: others are forgotten, and not listened to any more.

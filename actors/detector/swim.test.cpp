@@ -126,6 +126,18 @@ TEST_CASE("whom a leader vouches for is pinged once per calm interval, whom nobo
   CHECK(f.sent<gossip::ping>(f.all).size() <= 101);
 }
 
+TEST_CASE("a suspect whose power is off is faulty at once, and the others are told") {
+  fixture f{3};
+  f.take(f.core.convict(n(2), session_id{2}, f.now, f.random));
+  CHECK(f.core.opinion_of(n(2))->is == standing::alive);
+  f.hear(1, gossip::only_news{}, {{n(2), at(2), standing::suspect, n(1)}});
+  f.take(f.core.convict(n(2), session_id{1}, f.now, f.random));
+  CHECK(f.core.opinion_of(n(2))->is == standing::suspect);
+  f.take(f.core.convict(n(2), session_id{2}, f.now, f.random));
+  CHECK(f.core.opinion_of(n(2))->is == standing::faulty);
+  CHECK(f.sent<gossip::only_news>(f.last).size() == 2);
+}
+
 TEST_CASE("whoever comes into doubt is pinged at once, before the others, and again until it answers or is suspected") {
   fixture f{4};
   f.take(f.core.vouch(names({1, 2, 3, 4}), f.now, f.random));

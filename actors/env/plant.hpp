@@ -56,6 +56,7 @@ enum class plant : std::uint8_t {
   trust_one_way_link,
   trust_deaf_peer,
   wait_for_stalled_peer,
+  fence_without_sync,
   lapse_early,
   lease_without_grants,
   keep_freed_address,

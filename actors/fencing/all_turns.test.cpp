@@ -1,4 +1,4 @@
-// Both nodes of a pair after a cut link, for all durations of their readings and of `off`: exactly one stays on.
+// Both nodes of a pair after a cut link, for all durations of their readings, syncs and `off`: exactly one stays on.
 #include "actors/cluster/testing/storage_script.hpp"
 #include "actors/fencing/slowest_off.hpp"
 #include "actors/fencing/split_duties.hpp"
@@ -28,6 +28,7 @@ struct half {
   duration skew{};          // of its count
   duration first_reading{}; // these two are how long the device needs
   duration later_readings{};
+  duration sync{};
 };
 
 // When the half sends its `off`, if nobody powers it off before.
@@ -40,10 +41,16 @@ static instant first_off(const half& h, const config::fence_device& device, dura
   r.turns_from = r.shoot_from;
   r.first_by_name = h.first_by_name;
   r.is_measured = false;
+  r.needs_sync = true;
   auto outputs = core.begin(now, r);
   for (auto reading = h.first_reading; now < last_contact + 10 * turn;) {
     const auto is_order = [](const auto& each) { return std::holds_alternative<duties::order>(each); };
     const auto found = std::ranges::find_if(outputs, is_order);
+    const auto is_sync = [](const auto& each) { return std::holds_alternative<split_duties::sync_journal>(each); };
+    if (std::erase_if(outputs, is_sync) > 0) {
+      outputs.append_range(core.synced(now += h.sync));
+      continue;
+    }
     if (found == outputs.end()) {
       now = std::max(now, core.next_deadline().value());
       outputs = core.tick(now);
@@ -64,8 +71,9 @@ static std::set<instant> all_first_offs(int turn, bool first_by_name, duration s
   std::set<instant> out;
   for (duration first{}; first <= device_timeout; first += 250ms)
     for (duration later{}; later <= device_timeout; later += 1s)
-      out.insert(first_off({turn, first_by_name, skew, first, later}, formed.s.config().value.devices.at(0),
-                           turn_length(formed.s)));
+      for (const duration sync : {10ms, 2000ms, 5000ms})
+        out.insert(first_off({turn, first_by_name, skew, first, later, sync}, formed.s.config().value.devices.at(0),
+                             turn_length(formed.s)));
   return out;
 }
 

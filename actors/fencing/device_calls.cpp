@@ -136,6 +136,7 @@ void device_work::end_job(instant now, job_over how, outputs& out) {
   how.usual_reading = at.usual_reading;
   how.only_read = how.what.what == aim::off && how.called && !at.off_since;
   out.push_back(how);
+  share_answer(how, out);
   if (how.reached || !at.withdrawn) learn_health(now, how, out);
   if (how.reached)
     off_failed_at_.reset();

@@ -59,11 +59,14 @@ duration device_work::usual_reading(const node_name& target) const {
   return std::ssize(agents::fence::plugs_of(device_, target, description())) * usual_status_.value_or(duration{});
 }
 
+duration device_work::answer_wait(const node_name& target) const {
+  return usual_status_ ? std::max(least_answer_wait, answer_wait_factor * usual_reading(target)) : unknown_answer_wait;
+}
+
 std::optional<instant> device_work::silent_from() const {
   const auto* at = std::get_if<working>(&now_);
   if (at == nullptr || !at->what.survey || at->silent || at->withdrawn) return std::nullopt;
-  if (!usual_status_) return since_ + unknown_answer_wait;
-  return since_ + std::max(least_answer_wait, answer_wait_factor * usual_reading(at->what.target));
+  return since_ + answer_wait(at->what.target);
 }
 
 void device_work::notice_silence(instant now, outputs& out) {
@@ -71,11 +74,43 @@ void device_work::notice_silence(instant now, outputs& out) {
   if (!from || now < *from) return;
   auto& at = std::get<working>(now_);
   at.silent = true;
-  const auto waited = std::chrono::floor<std::chrono::seconds>(*from - since_).count();
-  out.emplace_back(job_silent{
-      at.what, agents::fence::with_address(device_.params,
-                                           fmt::format("cannot read the power state: no answer within {}s", waited))});
+  report_silence(at.what, out);
+  share_silence(at.what.target, out);
   preempt(now, out);
+}
+
+void device_work::report_silence(const job& reading, outputs& out) const {
+  const auto waited = std::chrono::floor<std::chrono::seconds>(answer_wait(reading.target)).count();
+  const auto note = fmt::format("cannot read the power state: no answer within {}s", waited);
+  out.emplace_back(job_silent{reading, agents::fence::with_address(device_.params, note)});
+}
+
+std::vector<device_work::waiting> device_work::take_readings_of(const node_name& target) {
+  const auto is_other = [&](const waiting& w) { return !w.what.survey || w.what.target != target; };
+  const auto own = std::ranges::stable_partition(queue_, is_other);
+  auto taken = std::ranges::to<std::vector>(own);
+  queue_.erase(own.begin(), own.end());
+  return taken;
+}
+
+// A reading is withdrawn when its target answers, so all readings of a target belong to one silence. They do not
+// interrupt each other, because the device may only be slow.
+void device_work::share_silence(const node_name& target, outputs& out) {
+  const auto* at = std::get_if<working>(&now_);
+  if (at == nullptr || !at->silent || at->withdrawn || at->what.target != target) return;
+  for (auto& each : take_readings_of(target)) {
+    if (!std::exchange(each.silent, true)) report_silence(each.what, out);
+    enqueue(std::move(each));
+  }
+}
+
+// "Off" is a proof only if the reading began late enough, so only "on" answers the readings that wait.
+void device_work::share_answer(job_over how, outputs& out) {
+  if (!how.what.survey || !how.opposite_state) return;
+  for (auto& each : take_readings_of(how.what.target)) {
+    how.what = std::move(each.what);
+    out.emplace_back(how);
+  }
 }
 
 } // namespace troupe::fencing

@@ -33,6 +33,7 @@ device_work::outputs device_work::take(instant now, const job& j) {
   if (queue_.size() >= max_jobs) return {job_over{j, false, false, "too many requests are queued for the device"}};
   outputs out;
   enqueue({j, now});
+  share_silence(j.target, out);
   give_way(out);
   if (!j.yields) cancel_power_ons(now, j.target, out);
   preempt(now, out);

@@ -206,8 +206,13 @@ private:
   void preempt(instant now, outputs& out);
   void interrupt(instant now, bool repeat, outputs& out);
   [[nodiscard]] duration usual_reading(const node_name& target) const;
+  [[nodiscard]] duration answer_wait(const node_name& target) const;
   [[nodiscard]] std::optional<instant> silent_from() const;
   void notice_silence(instant now, outputs& out);
+  void report_silence(const job& reading, outputs& out) const;
+  std::vector<waiting> take_readings_of(const node_name& target); // out of the queue
+  void share_silence(const node_name& target, outputs& out);
+  void share_answer(job_over how, outputs& out);
   void go_on(instant now, outputs& out);
   void begin_job(instant now, outputs& out);
   void check(instant now, outputs& out);

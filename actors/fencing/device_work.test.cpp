@@ -450,6 +450,29 @@ TEST_CASE("a reading is silent after four times the last answer, and then gives 
   CHECK(b.told() == "5-off.4 5-status.5 5:reached 4-status.6 4:reached ");
 }
 
+TEST_CASE("readings of one target share the silence of a device, and its answer only if that is \"on\"") {
+  const auto reading = [](std::uint64_t id) {
+    return job{.attempt = log_index{id}, .what = aim::confirm_off, .target = node_name{"n1"}, .survey = true};
+  };
+  bench b;
+  b.take(reading(4));
+  b.answer(describes("plug"));
+  b.take(reading(5));
+  b.at_deadline();
+  b.take(reading(6));
+  CHECK(b.told() == "metadata.1 4-status.2 4:silent 5:silent 6:silent ");
+  SUBCASE("on") {
+    b.answer(is_on);
+    CHECK(b.told().contains("5:failed the node is powered on again"));
+    CHECK(b.work.status().waiting == 0);
+    CHECK_FALSE(b.work.status().at);
+  }
+  SUBCASE("off") {
+    b.answer(is_off);
+    CHECK(b.told() == "4:reached 5-status.3 ");
+  }
+}
+
 TEST_CASE("the removal of a device ends its reading at once") {
   bench b;
   b.take({.attempt = log_index{4}, .what = aim::confirm_off, .target = node_name{"n1"}, .survey = true});

@@ -72,8 +72,9 @@ public:
   // This boot of a node was read as off while there was no leader (split_duties.hpp): that is proof enough.
   // When that has taken its vote, it is said to be lost: nobody need count its silence, and no brake is for it.
   void was_off(const node_name& target, log_index boot, std::string evidence = "its power is off") {
+    // A later round reads what an earlier one has switched off.
+    if (!off_.contains(target) || off_.at(target) != boot) off_evidence_[target] = std::move(evidence);
     off_[target] = boot;
-    off_evidence_[target] = std::move(evidence);
     outvoted_.insert(target);
   }
   // Which level gave that proof, and why devices of other levels had failed.

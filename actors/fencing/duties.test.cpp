@@ -423,6 +423,18 @@ TEST_CASE("who has lost his vote by a proof is lost at once, and once") {
   CHECK(c.s.say(c.spoken.what, "n2", c.spoken.from.by.user) == refusal::none);
 }
 
+TEST_CASE("a later round that reads the power as off does not hide who has switched it off") {
+  scene c({device("ipmi")});
+  const node_name n1{"n1"};
+  c.mine.was_off(n1, c.s.node("n1").boot, "n2 powered it off");
+  c.mine.was_off(n1, c.s.node("n1").boot);
+  auto left = c.s.s.constitution().voters;
+  std::erase_if(left, [&](auto& v) { return v.node == n1; });
+  c.s.say(command::voters_elected{left});
+  c.see(c.mine.whole(c.s.s, false));
+  CHECK(std::get<command::node_lost>(c.spoken.what).evidence == "n2 powered it off");
+}
+
 TEST_CASE("a device whose `off` has failed is powered on after the proof of another level") {
   for (const bool reboots : {true, false}) {
     scene c({device("bmc"), device("pdu", 2, reboots)});

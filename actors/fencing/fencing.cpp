@@ -459,7 +459,10 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
       [=](const last_contact_read& r) { on_last_contact(self, r); },
       [=](const consensus::read_power& r) { on_read_power(self, r); },
       [=](vouched_for& v) { return confirm_awaited_peer(self, v) || on_operators_word(self, std::move(v)); },
-      [=](const follow_detector& f) { self->send(f.who, detector::watch_opinions{caf::actor_cast<caf::actor>(self)}); },
+      [=](const follow_detector& f) {
+        self->state.detector = f.who;
+        self->send(f.who, detector::watch_opinions{caf::actor_cast<caf::actor>(self)});
+      },
       [=](const detector::opinion_is& o) { follow_opinion(self, o.what); },
       [=](const detector::host_answer& h) { on_host_answer(self, h.node, h.at); },
       [=](const device_health& h) {

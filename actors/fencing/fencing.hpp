@@ -104,6 +104,7 @@ struct fencing_state {
   std::set<std::pair<device_name, log_index>> doubted; // jobs that wait until it is known whether their target obeys
   bool joined = false;
   suspect_readings suspects;
+  caf::actor detector;
   std::map<node_name, command::command> held_losses; // of suspects, until there is a leader
   env::alarm suspect_alarm;
   bool say_obeys = false; // the desk was full

@@ -57,6 +57,13 @@ void do_for_half(fencing_actor* self, const split_duties::may_land& m) {
   carry_out(self, duties::outputs{duties::say{std::move(c)}});
 }
 
+// After a disk error there is no answer, and this node has lost its vote.
+void do_for_half(fencing_actor* self, split_duties::sync_journal) {
+  self->request(self->state.set.replica, caf::infinite, consensus::sync_journal{})
+      .then([self](consensus::written_down) { carry_out(self, self->state.split.synced(env::now_of(self))); },
+            [](const caf::error&) {});
+}
+
 // Orders, withdrawals and remarks are those of an attempt in the log.
 void do_for_half(fencing_actor* self, const duties::output& usual) {
   carry_out(self, duties::outputs{usual});
@@ -137,6 +144,7 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
   r.turn_lasts = turn_length(s);
   r.is_measured = !s.has(feature::full_turns) || unmeasured_voters(s).empty();
   r.fallback = fallback_time(s);
+  r.needs_sync = !state.env->planted(env::plant::fence_without_sync);
   // Without fencing, a majority that this half cannot see would assume that it has stopped.
   if (s.config().value.fencing != config::fencing_policy::off && !state.set.stops_before_proof)
     r.serves_for = serves_without_proof;

@@ -39,6 +39,7 @@ std::vector<node_name> silent_hosts(fencing_actor* self) {
 void if_still_silent(fencing_actor* self, command::command loss, std::function<void(command::command)> then) {
   const auto node = std::get<command::node_lost>(loss.what).node;
   if (!self->state.suspects.has_leader_besides(node)) {
+    self->send(self->state.detector, detector::power_is_off{node, std::get<command::node_lost>(loss.what).session});
     self->state.held_losses.insert_or_assign(node, std::move(loss));
     return;
   }

@@ -418,10 +418,37 @@ void split_duties::wait_for_turn(instant now, work& w, outputs& out) {
   shoot(now, w, out);
 }
 
+bool split_duties::has_synced(instant at) const {
+  return !round_.needs_sync || (sync_ && sync_->ended && at <= *sync_->ended + sync_counts_for);
+}
+
+// The `off`, or the sync before it. A slow disk begins early, so that it does not miss every turn.
+instant split_duties::next_step(const work& w, instant off_at) const {
+  if (unread_beside(w) != nullptr) return instant::max();
+  if (has_synced(off_at)) return off_at;
+  if (sync_ && !sync_->ended) return instant::max();
+  return off_at - sync_margin - (sync_ ? *sync_->ended - sync_->began : duration{});
+}
+
+split_duties::outputs split_duties::synced(instant now) {
+  TROUPE_ASSERT(sync_ && !sync_->ended, "a sync ends once");
+  sync_->ended = now;
+  outputs out;
+  for (auto& w : works_)
+    if (w.at == phase::waiting) wait_for_turn(now, w, out);
+  return out;
+}
+
 void split_duties::shoot(instant now, work& w, outputs& out) {
   note_readiness(now, w);
-  if (now < may_shoot(w) || unread_beside(w) != nullptr) return;
-  if (spares_primary(now, w)) return pause(now, w, true, out); // it may still lose its power
+  const auto off_at = std::max(now, may_shoot(w));
+  if (now < next_step(w, off_at)) return;
+  if (now == off_at && spares_primary(now, w)) return pause(now, w, true, out); // it may still lose its power
+  if (!has_synced(off_at)) {
+    sync_ = journal_sync{now};
+    out.emplace_back(sync_journal{});
+    return;
+  }
   out.emplace_back(duties::remark{
       true, fmt::format("fencing of {} started: half of the voters are unreachable", w.what.target.text)});
   shots_[w.what.target].margin = round_.late_margin;
@@ -452,8 +479,7 @@ std::optional<instant> split_duties::next_deadline() const {
   for (const auto& w : works_) {
     if (auto due = falls_back_at(w)) at = std::min(at.value_or(*due), *due);
     if (w.at != phase::waiting && w.at != phase::pausing) continue;
-    bool will_shoot = w.at == phase::waiting && unread_beside(w) == nullptr;
-    auto due = will_shoot ? std::min(may_shoot(w), w.again_at) : w.again_at;
+    auto due = w.at == phase::waiting ? std::min(next_step(w, may_shoot(w)), w.again_at) : w.again_at;
     if (due == instant::max()) continue;
     at = at ? std::min(*at, due) : due;
   }

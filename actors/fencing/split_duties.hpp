@@ -15,6 +15,9 @@
 // whose device has failed, waits for its next turn. Readings need no turn. A device that cannot read the power gets no
 // `off`: the call could hang, and succeed during the other half's turn.
 //
+// An `off` also needs a sync of the journal that has just completed. An idle node may not know that its disk hangs, and
+// could not write its own election.
+//
 // Of several nobody is switched off before the power of each could be read, or an operator has vouched for it. Else
 // this half could not go on, and would only take from the other one the chance to.
 //
@@ -43,6 +46,8 @@ inline constexpr duration read_again = std::chrono::seconds{5};        // while 
 inline constexpr duration first_split_pause = std::chrono::seconds{2}; // after every level has failed; doubles
 inline constexpr duration longest_split_pause = std::chrono::seconds{15};
 inline constexpr duration serves_without_proof = std::chrono::minutes{5};
+inline constexpr duration sync_counts_for = std::chrono::seconds{2};
+inline constexpr duration sync_margin = std::chrono::milliseconds{500}; // a sync should end that long before the turn
 inline constexpr duration least_between_words = std::chrono::milliseconds{500}; // that an `off` may still land
 
 class split_duties {
@@ -72,6 +77,7 @@ public:
     duration serves_for{};            // after every level has failed
     duration idles_for{};             // a plant
     bool is_measured = true;          // `turn_lasts` includes a usual reading
+    bool needs_sync = false;          // before each `off`
   };
 
   // --- outputs ---
@@ -93,12 +99,15 @@ public:
     node_name target;
     bool operator==(const may_land&) const = default;
   };
-  using output = std::variant<duties::order, duties::withdraw, duties::remark, proved, failed, gave_up, may_land>;
+  struct sync_journal {}; // to the replica; then synced()
+  using output =
+      std::variant<duties::order, duties::withdraw, duties::remark, proved, failed, gave_up, may_land, sync_journal>;
   using outputs = std::vector<output>;
 
   outputs begin(instant now, round r);                                       // ends the one before
   outputs over(instant now, const device_name& device, const job_over& how); // of jobs that are ours
   outputs fell_silent(instant now, const device_name& device, const job_silent& silent);
+  outputs synced(instant now);
   outputs tick(instant now); // at next_deadline(), or at any time
   [[nodiscard]] std::optional<instant> next_deadline() const;
   // A host has answered: the daemon is away, the machine is not. Nothing is switched off before.
@@ -157,6 +166,11 @@ private:
     std::optional<instant> tell_at{}; // again
   };
 
+  struct journal_sync { // the last one, of any round
+    instant began{};
+    std::optional<instant> ended{};
+  };
+
   void take_level(instant now, work& w, outputs& out);
   void pause(instant now, work& w, bool was_readable, outputs& out);
   void give_up_if_due(instant now, outputs& out);
@@ -182,12 +196,15 @@ private:
   [[nodiscard]] instant first_turn(const work& w) const;
   [[nodiscard]] instant first_window_end(const work& w) const;
   [[nodiscard]] instant may_shoot(const work& w) const;
+  [[nodiscard]] bool has_synced(instant at) const;
+  [[nodiscard]] instant next_step(const work& w, instant off_at) const;
   [[nodiscard]] bool spares_primary(instant now, const work& w) const;
   [[nodiscard]] const work* unread_beside(const work& w) const; // null: none
   [[nodiscard]] std::string wait_text(instant now, const work& w) const;
   static bool busy(const work& w);
 
   round round_;
+  std::optional<journal_sync> sync_;
   std::uint64_t jobs_ = 0;
   std::vector<work> works_;    // of the round
   std::vector<work> old_ones_; // of rounds before, until their calls are over; and what comes on again

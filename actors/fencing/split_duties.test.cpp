@@ -47,6 +47,8 @@ struct scene {
         said += "GAVE_UP ";
       } else if (std::holds_alternative<split_duties::may_land>(each)) {
         ++may_land;
+      } else if (std::holds_alternative<split_duties::sync_journal>(each)) {
+        said += "sync ";
       }
     }
   }
@@ -95,6 +97,49 @@ TEST_CASE("resources keep running for five minutes after fencing has failed") {
   c.pass(seconds{1});
   CHECK(c.take() == "GAVE_UP ");
   CHECK_FALSE(c.mine.next_deadline());
+}
+
+TEST_CASE("each `off` follows a sync, and a late sync waits for the next turn") {
+  scene c({device("ipmi")});
+  const auto first_turn = c.now + seconds{2};
+  split_duties::round r{8, {{node_name{"n2"}, log_index{5}, c.all}}, first_turn};
+  r.turn_lasts = seconds{10};
+  r.needs_sync = true;
+  c.see(c.mine.begin(c.now, r));
+  c.over("ipmi", false);
+  const auto pass = [&](duration time) {
+    c.pass(time);
+    if (c.said != "confirm off:ipmi ") return;
+    c.take();
+    c.over("ipmi", false);
+  };
+  const auto run_until = [&](const std::string& word) {
+    for (c.take(); c.now < first_turn + seconds{100};) {
+      pass(c.mine.next_deadline().value() - c.now);
+      if (!c.said.empty()) return c.take() == word;
+    }
+    return false;
+  };
+  REQUIRE(run_until("sync "));
+  CHECK(c.now == first_turn - sync_margin);
+  CHECK_FALSE(c.mine.next_deadline());
+  SUBCASE("in time, also before a retry") {
+    c.see(c.mine.synced(c.now));
+    REQUIRE(run_until("off:ipmi "));
+    CHECK(c.now == first_turn);
+    c.over("ipmi", false);
+    CHECK(run_until("sync "));
+  }
+  SUBCASE("a slow disk begins earlier the next time") {
+    pass(seconds{3});
+    c.see(c.mine.synced(c.now));
+    CHECK(c.take().empty());
+    REQUIRE(run_until("sync "));
+    pass(seconds{3});
+    c.see(c.mine.synced(c.now));
+    REQUIRE(run_until("off:ipmi "));
+    CHECK(c.now == first_turn + seconds{20});
+  }
 }
 
 TEST_CASE("what is on is switched off once its silence has lasted") {

@@ -206,7 +206,8 @@ void go_on(director_actor* self);
 
 void on_contacts(director_actor* self, const consensus::contact_list& c) {
   auto& state = self->state;
-  look l{env::now_of(self), time_now(self), c.leader_heard, c.members, c.listening_since, c.quorum_blocked};
+  look l{env::now_of(self), time_now(self), c.leader_heard, c.members, c.listening_since, c.quorum_blocked,
+         c.time_with_quorum};
   for (auto& v : state.losses->judge(seen(self), l)) propose(self, std::move(v.what), v.why, {});
 }
 

@@ -67,6 +67,8 @@ SMALL = [Search("two voters", TWO),
          *(Search("turns to fence", {}, plant, model="fence_turns.pml") for plant in OF_TURNS),
          *(Search("turns to fence, two levels", {"FALLBACK": 2}, plant, model="fence_turns.pml")
            for plant in ("nothing", "ignores_fallback")),
+         *(Search("turns to fence, hanging disks", {"DISKS": 1}, plant, model="fence_turns.pml")
+           for plant in ("nothing", "syncs_once", "late_sync_fences")),
          *(Search("four voters", FOUR, plant, seed=3, depth=24, bits=30) for plant in OF_FOUR),
          sync_set("a pair", {"N": 2, "REQUESTS": 2}),
          *(sync_set("three nodes, one commit", {"COMMITS": 1}, plant) for plant in ("nothing", *OF_SYNC_SET))]

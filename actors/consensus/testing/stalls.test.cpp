@@ -110,6 +110,19 @@ TEST_CASE("stalls: a calm cluster with an odd number of voters writes every ten 
   }
 }
 
+TEST_CASE("stalls: of even numbers of voters, only two that sync before they fence write every ten seconds") {
+  for (const std::size_t count : {2U, 4U})
+    for (const bool sync : {false, true}) {
+      CAPTURE(count);
+      running c(count);
+      for (auto& n : c.nodes) n.core->peers_sync_before_off(sync);
+      c.pass(30s);
+      const auto before = c.seen.newest();
+      c.pass(100s);
+      CHECK((c.seen.newest().since(before) == 10) == (count == 2 && sync));
+    }
+}
+
 TEST_CASE("stalls: after an idle pause, the leader counts only on voters that have written") {
   for (const std::string hung : {"", "n1", "n2", "n3"}) {
     CAPTURE(hung);

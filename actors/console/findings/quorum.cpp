@@ -4,6 +4,7 @@
 #include "conf/timers.hpp"
 #include "messages/console/status_rows.hpp"
 #include "messages/findings/kinds.hpp"
+#include "messages/findings/queries.hpp"
 #include "messages/level.hpp"
 
 namespace troupe::console {
@@ -98,7 +99,11 @@ void add_quorum(const node_status& s, const quorum_view& q, finding_list& out) {
     return out.push_back(
         {.kind = s.replica.as == part::none ? finding_kind::journal_loading : finding_kind::cluster_starting});
   case quorum_state::electing: return out.push_back({.kind = finding_kind::leader_election});
-  case quorum_state::no: out.push_back(lost_quorum(s, q)); return add_policy(*s.cluster, 2 * q.votes == q.total, out);
+  case quorum_state::no:
+    out.push_back(lost_quorum(s, q));
+    // A node keeps its resources while it reaches a quorum that cannot commit.
+    if (q.votes >= q.needed && std::ranges::any_of(s.findings, is_stall, &finding::kind)) return;
+    return add_policy(*s.cluster, 2 * q.votes == q.total, out);
   }
 }
 

@@ -1,6 +1,7 @@
 #include "actors/supervisor/node_loss/loss_watch.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/rules/reprobe.hpp"
 #include "actors/supervisor/placement/adoption.hpp"
 #include "actors/consensus/stall_text.hpp"
 #include "actors/supervisor/node_loss/loss_evidence.hpp"
@@ -105,6 +106,8 @@ std::vector<verdict> loss_watch::judge(const cluster::state& s, const look& l) {
     auto heard = contact != nullptr ? contact->heard : std::nullopt;
     if (contact != nullptr && std::exchange(r.applied, contact->applied) != contact->applied) r.applied_at = l.now;
     if (fresh && !by.first) r.heard = heard;
+    // Only the earlier leader knew since when a resource waits for a node that has never joined.
+    if (by.first && !cluster::rules::has_never_joined(s, key.node)) r.watched = l.time_with_quorum;
     count(r, heard, l, by);
     auto* away = std::get_if<cluster::detached>(&m.here);
     if (away && l.time < away->until && cluster::holds_only_what_is_left_alone(s, key.node)) {

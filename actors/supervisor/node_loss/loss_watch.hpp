@@ -5,7 +5,7 @@
 // lost-if-suspected and the detector's word, or of lost-alone without it, is a loss; a host that answers while its
 // daemon is away stretches that to restart-grace, counted from where the silence began: a daemon that stays away is
 // lost then, whatever its host says. Where nobody who votes has heard a member since it booted itself, and where a
-// member was never there, boot-grace must have passed under this leader as well. A detached member's silence begins at
+// member was never there, boot-grace must have passed with quorum as well. A detached member's silence begins at
 // `until`, or as soon as somebody wants something done with what it holds (maintenance has ended): that would wait.
 //
 // A leader that stood still, or that hears no majority, must not hold it against others: what they said meanwhile lies
@@ -45,6 +45,7 @@ struct look {
   std::vector<consensus::member_contact> members;
   instant listening_since{};
   bool quorum_blocked = false; // the ticks may be waiting for a disk, so silence proves nothing
+  duration time_with_quorum{}; // since this daemon started, under any leader
 };
 
 struct verdict { // to be proposed; `what` is node_lost, or suspected{lifted}
@@ -75,7 +76,7 @@ private:
     session_id session;
     std::optional<instant> heard;
     duration silence{};          // counted
-    duration watched{};          // counted, of this leadership
+    duration watched{};          // counted, for boot-grace
     std::size_t presence = 0;    // which alternative, when the last verdict was given
     std::optional<instant> told; // that verdict
     slot_number applied{};       // by the member

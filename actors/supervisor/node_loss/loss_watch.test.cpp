@@ -38,6 +38,7 @@ struct bench {
   std::map<node_name, std::optional<instant>> heard;
   instant leader_heard;
   bool quorum = true;
+  duration followed_for{}; // before n1 was elected
   bool obeyed = true; // verdicts are committed
   std::vector<given> all;
 
@@ -56,6 +57,7 @@ struct bench {
     auto tick = now - now.time_since_epoch() % 50ms; // answered at once
     if (quorum) leader_heard = tick;
     supervisor::look l{now, world.clock, leader_heard, {}};
+    l.time_with_quorum = followed_for;
     for (auto& [node, at] : heard) {
       if (quorum && !silent.contains(node)) at = tick;
       l.members.push_back({node, at, {}});
@@ -255,7 +257,7 @@ TEST_CASE("a grace below the other limits shortens nothing") {
   check_loss(b, n3, since, 2250ms);
 }
 
-TEST_CASE("never seen: boot-grace under this leader; who holds nothing is waited for without end") {
+TEST_CASE("never seen: boot-grace; who holds nothing is waited for without end") {
   bench b;
   SUBCASE("of the formation: it may run everything") {
     b.world = script();
@@ -313,6 +315,15 @@ TEST_CASE("joined, but heard by nobody of this quorum since it booted: boot-grac
   auto since = b.now;
   b.run_for(200s);
   check_loss(b, n3, since, 120s);
+}
+
+TEST_CASE("after a cold start, boot-grace carries over to a new leader") {
+  bench b;
+  b.followed_for = 100s;
+  b.heard[n3].reset(), b.silent.insert(n3);
+  auto since = b.now;
+  b.run_for(200s);
+  check_loss(b, n3, since, 20s);
 }
 
 TEST_CASE("detached: its silence begins at `until`") {

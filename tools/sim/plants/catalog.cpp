@@ -142,6 +142,7 @@ static constexpr auto plant_rows = std::to_array<plant_row>({
      "deaf-peer"},
     {plant::wait_for_stalled_peer, "wait-for-stalled-peer", "I8", "a rebooted voter never fences a stalled peer", 2,
      {}, "reboot-beside-stall"},
+    {plant::fence_without_sync, "fence-without-sync", "I9", "a voter whose disk hangs unnoticed fences its peer", 2},
 
     // Addresses
     {plant::expire_without_majority, "expire-without-majority", "I3", "a lease expires with one vote too few", 0},

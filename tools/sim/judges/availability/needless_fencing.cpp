@@ -22,6 +22,7 @@ namespace {
 
 constexpr duration taken_back_within = std::chrono::seconds{2};
 constexpr duration most_at_once = std::chrono::milliseconds{500}; // between two commands
+constexpr duration off_after_sync = std::chrono::seconds{5}; // also a repeated call
 constexpr duration planned_absence = std::chrono::minutes{30};
 
 class needless_observer final : public log_observer {
@@ -63,6 +64,8 @@ public:
       if (!joined_since_boot_.contains(op.machine) && !has_met_stalled(op.machine, target))
         report(op.at, "I9",
                fmt::format("n{} switches {} off and has not joined since it booted", op.machine.value + 1, op.target));
+      else if (two_voters_ && has_hung_disk(op.machine, op.at))
+        report(op.at, "I9", fmt::format("n{} switches {} off and its own disk hangs", op.machine.value + 1, op.target));
       else if (requested_[op.machine].text != op.target && was_responsive(op.at, target))
         report(
             op.at, "I9",
@@ -79,6 +82,14 @@ private:
     machine_index executor;
     std::optional<log_index> closed{};
   };
+
+  bool has_hung_disk(machine_index voter, instant now) {
+    return std::ranges::any_of(health_.periods(), [&](const auto& p) {
+      const auto* hangs = std::get_if<faults::disk_hangs>(&p.what);
+      return hangs != nullptr && hangs->node == name_of(voter) && p.from >= started_[voter] &&
+             p.from + off_after_sync <= now && now < p.until;
+    });
+  }
 
   bool has_met_stalled(machine_index rebooted, machine_index peer) {
     const auto since = started_[rebooted];
