@@ -37,6 +37,7 @@ struct observations {
   cluster::node_faults faults{};
   std::map<check_request, check_answer> checks{}; // those that were asked for and are complete
   bool assumes_stability = false;                 // in a dry run, every instance stays up (stability.hpp)
+  bool only_target = false; // a preview of a switchover judges the target node, and not the consequences
 };
 
 struct context {

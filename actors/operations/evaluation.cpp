@@ -99,7 +99,7 @@ dry_run rehearse(cluster::state s, const request& what, const command::principal
   for (const auto& warning : expected.warnings)
     if (out.judged.warnings.size() < max_warnings) out.judged.warnings.push_back(explained(what, warning));
   if (expected.step) out.judged.supposed->step = *expected.step;
-  if (out.judged.checks_pending) return out;
+  if (out.judged.checks_pending || seen.only_target) return out;
   if (!out.judged.refusal) out.course = play_through(s, id, seen);
   out.supposed = std::move(s);
   return out;

@@ -202,10 +202,11 @@ void evaluate_operation(caf::event_based_actor* self, const evaluator_parts& par
 }
 
 void preview_operation(caf::event_based_actor* self, const evaluator_parts& parts, const console::ask_preview& asked,
-                       const std::string& user, reply_to<dry_run> then) {
+                       const std::string& user, reply_to<dry_run> then, bool only_target) {
   using namespace evaluator_detail;
   const auto q = new_inquiry(parts, asked.run, then);
-  observe(self, q, [q, self, then, what = asked.what, by = command::principal{parts.self, user}] {
+  observe(self, q, [q, self, then, only_target, what = asked.what, by = command::principal{parts.self, user}] {
+    q->seen.only_target = only_target;
     if (!q->has_leader) return then(dry_run{.judged = {.refusal = explained(what, {name_of(cause_kind::no_quorum)})}});
     deliberate<dry_run>(
         self, q, [s = q->state, what, by](const observations& seen) { return rehearse(*s, what, by, seen); }, then);

@@ -32,7 +32,7 @@ void run_on_worker(caf::event_based_actor* self, const evaluator_parts& parts, s
 void evaluate_operation(caf::event_based_actor* self, const evaluator_parts& parts, log_index id, std::uint64_t run,
                         reply_to<evaluation> then);
 void preview_operation(caf::event_based_actor* self, const evaluator_parts& parts, const console::ask_preview& asked,
-                       const std::string& user, reply_to<dry_run> then);
+                       const std::string& user, reply_to<dry_run> then, bool only_target = false);
 
 // The warnings for a request that is not an operation. It never fails: a cost that is unknown after `patience` is a
 // warning too. `supposed` replaces the ledger's state in a dry run. `make` builds the command for a state and its time.

@@ -62,12 +62,14 @@ public:
     if (route_.promoted && !arrives) object(promotion_obstacle(primary_for(route_.resource, route_.to)));
     for (const auto& primary : out_.progress.primaries) object(promotion_obstacle(primary));
     if (arrives) run_checks();
+    if (out_.checks_pending) return; // it runs again with their results
     warn_of_demotions();
     object(endpoint_obstacle(route_.from));
     object(busy_instance());
     if (!arrives) object(lag_obstacle());
     if (!arrives)
       return void(object(cause{.kind = name_of(cause_kind::not_allowed), .node = route_.to, .name = route_.subject}));
+    if (c_.seen.only_target) return;
     if (!goes_to(supposing(c_, outward_claims(c_.state, route_)), route_, route_.to)) // the plan has waited for it
       object(cause{.kind = name_of(cause_kind::node_unusable), .node = route_.to});
     if (auto why = earlier_failure()) target_was_named ? warn(*why) : void(object(why));

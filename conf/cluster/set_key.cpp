@@ -1,6 +1,7 @@
 #include "conf/cluster/set_key.hpp"
 
 #include "conf/check.hpp"
+#include "conf/cluster/cluster_file.hpp"
 #include "conf/cluster/cluster_writer.hpp"
 #include "conf/table/key_table.hpp"
 #include "conf/toml/nearest.hpp"
@@ -192,13 +193,24 @@ result<std::string> set_key(std::vector<section>& sections, const key_change& ch
   auto found = section_in(sections, **spec, heading == 2 ? std::get<std::string>(at[1]) : "");
   if (!found) return std::unexpected(found.error());
   const auto original = (*found)->content;
-  auto file_with = [&](std::optional<value> v) {
+  auto edit = [&](std::optional<value> v) {
     (*found)->content = original;
-    auto done = editor{change.key, std::move(v)}.in_table((*found)->content, (*spec)->keys, at.subspan(heading));
-    return done.transform([&] { return toml_text(sections); });
+    return editor{change.key, std::move(v)}.in_table((*found)->content, (*spec)->keys, at.subspan(heading));
+  };
+  auto file_with = [&](std::optional<value> v) {
+    return edit(std::move(v)).transform([&] { return toml_text(sections); });
   };
   if (!change.value) return file_with(std::nullopt);
   auto meant = readings_of(*change.value);
+  // Reading a large file takes long, and is needless if the section alone rules out the other reading.
+  const auto errors_with = [&](const value& v) {
+    diagnostics in_section;
+    if (!edit(v)) return std::size_t{0};
+    if (const auto root = parse(toml_text(std::vector{**found}), in_section)) read_cluster_tree(*root, {}, in_section);
+    return in_section.errors();
+  };
+  if (meant.fault.empty() && (meant.all.size() == 1 || errors_with(meant.all.back()) > errors_with(meant.all.front())))
+    return file_with(meant.all.front());
   for (const auto& v : meant.all)
     if (auto file = file_with(v); !file || check_text(*file, file_kind::cluster).cluster) return file;
   if (!meant.fault.empty()) return failure(meant.fault);

@@ -162,3 +162,5 @@ def test_only_the_agents_of_changed_sections_are_asked_again(c, agents):
     assert c["n1"].troupe("set", "resource.db.params.port", "1", "--dry-run").status == 0
     included.write_text("")  # only the cache still requires the parameter
     assert c["n1"].troupe("set", "resource.other.priority", 1, "--dry-run").status == 0
+    included.write_text("<broken")
+    assert "parameters not checked" in c["n1"].troupe("set", "resource.db.priority", 1, "--dry-run").err

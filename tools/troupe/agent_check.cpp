@@ -139,16 +139,17 @@ described of(const std::string& fence_agent, const console::agent_folders& folde
 // Each agent is asked once.
 class asker {
 public:
-  asker(const console::agent_folders& folders, unsigned* cache_hits)
+  asker(const console::agent_folders& folders, unsigned* cache_hits, std::set<std::string> uncached)
     : folders_(folders)
-    , cache_hits_(cache_hits) {}
+    , cache_hits_(cache_hits)
+    , uncached_(std::move(uncached)) {}
 
   // `key`: where the file names it.
   template <class Agent>
   const agents::metadata* metadata_of(const Agent& agent, const std::string& name, const conf::key_path& key) {
     auto [at, fresh] = asked_.try_emplace(name, failure(""));
     if (fresh) {
-      at->second = of(agent, folders_, cache_hits_);
+      at->second = of(agent, folders_, uncached_.contains(name) ? nullptr : cache_hits_);
       if (at->second) agents::add_traits(out.traits, agent, *at->second);
       if (at->second)
         out.checked.push_back(name);
@@ -224,6 +225,7 @@ private:
 
   const console::agent_folders& folders_;
   unsigned* cache_hits_;
+  std::set<std::string> uncached_; // agents that are asked in any case
   std::map<std::string, described> asked_;
 };
 
@@ -275,8 +277,9 @@ void check_command(const config::resource& r, std::vector<conf::finding>& found)
 } // namespace agent_detail
 
 static agent_check check_agents(const config::cluster& c, const console::agent_folders& folders,
-                                const config::cluster* in_force, unsigned* cache_hits) {
-  agent_detail::asker all(folders, cache_hits);
+                                const config::cluster* in_force, unsigned* cache_hits,
+                                std::set<std::string> uncached = {}) {
+  agent_detail::asker all(folders, cache_hits, std::move(uncached));
   std::map<config::agent_ref, std::vector<conf::finding>> scanned;
   const config::model resolved(c);
   const auto units = agents::systemd::units_of(c);
@@ -299,7 +302,7 @@ static agent_check check_agents(const config::cluster& c, const console::agent_f
     all.judge({*m, name, r.params, conf::key_path{"resource", r.name.text, "params"}, {}});
     all.judge_promotion(r, *m, name);
   }
-  check_boot(c, all.out);
+  check_boot(c, cache_hits != nullptr ? in_force : nullptr, all.out);
   for (auto& f : find_copied_resources(c, all.out.traits, agent_detail::resource_agents(folders)))
     all.out.found.push_back(std::move(f));
   for (auto& d : c.devices) {
@@ -324,16 +327,11 @@ agent_check check_agents_quickly(const config::cluster& c, const console::agent_
                                  const config::cluster* in_force) {
   if (in_force == nullptr) return check_agents(c, folders);
   const auto changed = changed_sections(*in_force, c);
-  std::set<config::agent_ref> agents;
-  std::set<std::string> fence_agents;
-  for (const auto& r : changed.resources)
-    if (r.agent.standard == "ocf") agents.insert(r.agent);
-  for (const auto& d : changed.devices) fence_agents.insert(d.agent);
-  // This renews their entries.
-  for (const auto& each : agents) std::ignore = agent_detail::of(each, folders);
-  for (const auto& each : fence_agents) std::ignore = agent_detail::of(each, folders);
+  std::set<std::string> agents;
+  for (const auto& r : changed.resources) agents.insert(conf::text_of(r.agent));
+  for (const auto& d : changed.devices) agents.insert(d.agent);
   unsigned cache_hits = 0;
-  auto out = check_agents(c, folders, in_force, &cache_hits);
+  auto out = check_agents(c, folders, in_force, &cache_hits, std::move(agents));
   const bool is_refused = std::ranges::contains(out.found, conf::severity::error, &conf::finding::level);
   return is_refused && cache_hits > 0 ? check_agents(c, folders, in_force) : out;
 }

@@ -65,7 +65,9 @@ conf::diagnostics without_known_warnings(const conf::diagnostics& found, const c
 }
 
 config::cluster changed_sections(const config::cluster& active, config::cluster next) {
-  std::erase_if(next.resources, [&](const auto& r) { return std::ranges::count(active.resources, r) > 0; });
+  std::map<resource_name, const config::resource*> before;
+  for (const auto& r : active.resources) before.emplace(r.name, &r);
+  std::erase_if(next.resources, [&](const auto& r) { return before.contains(r.name) && *before.at(r.name) == r; });
   std::erase_if(next.devices, [&](const auto& d) { return std::ranges::count(active.devices, d) > 0; });
   return next;
 }

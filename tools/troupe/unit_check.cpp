@@ -109,10 +109,12 @@ static void survey_units(const config::cluster& c, agent_check& out) {
         out.found.push_back({conf::severity::warning, conf::key_path{"resource", r.name.text, "agent"}, o.what, o.fix});
 }
 
-void check_boot(const config::cluster& c, agent_check& out) {
+void check_boot(const config::cluster& c, const config::cluster* known, agent_check& out) {
   survey_units(c, out);
   auto guesses = agents::systemd::units_like(c);
   std::erase_if(guesses, [](auto& g) { return g.own; }); // survey_units() looks at those
+  const auto earlier = known != nullptr ? agents::systemd::units_like(*known) : decltype(guesses){};
+  std::erase_if(guesses, [&](const auto& g) { return std::ranges::contains(earlier, g); });
   if (guesses.empty()) return;
   auto said = run_briefly(agents::systemd::ask_boot(guesses), metadata_time);
   if (!said) return; // no systemd starts anything here

@@ -89,15 +89,40 @@ const definition* address_definition(const state& s, const holder_key& key) {
 protection protection_of(const transaction& t, const holder_key& key, const lease_record& before) {
   const auto& s = t.now();
   if (left_alone(s, key.resource, key.node, group_of(s, key.resource))) return protection::pinned;
-  const auto known = std::ranges::find(before.addresses, key.resource, &address::held_address::resource);
+  const auto known = std::ranges::lower_bound(before.addresses, key.resource, {}, &address::held_address::resource);
+  const bool is_new = known == before.addresses.end() || known->resource != key.resource;
   const auto& open = s.find(key)->value.open;
   // The node installs the gate before it adds the address.
   const bool starts = open && open->id == t.at() && open->action == config::action::start;
-  if (known == before.addresses.end() ? starts : known->how == protection::guarded) return protection::guarded;
+  if (is_new ? starts : known->how == protection::guarded) return protection::guarded;
   return is_stray(s, key) ? protection::surplus : protection::unguarded;
 }
 
-void follow_node(transaction& t, const node_name& node, std::set<resource_name> resources) {
+std::optional<address::held_address> held_address_of(const transaction& t, const holder_key& key,
+                                                     const lease_record& before) {
+  const auto* defined = address_definition(t.now(), key);
+  if (defined == nullptr) return std::nullopt;
+  const auto ip = config::virtual_ip_of(*defined);
+  return ip ? std::optional(address::held_address{key.resource, *ip, protection_of(t, key, before)}) : std::nullopt;
+}
+
+// Whether the record still fits the holders of these resources. Most actions change nothing in it.
+bool is_current(const transaction& t, const node_name& node, const std::set<resource_name>& resources) {
+  const auto* lease = t.now().find(address_lease_key{node});
+  const auto* m = member_of(t.now(), node);
+  if (lease == nullptr || m == nullptr) return false;
+  const auto& all = lease->value.addresses;
+  return std::ranges::all_of(resources, [&](const resource_name& r) {
+    const auto known = std::ranges::lower_bound(all, r, {}, &address::held_address::resource);
+    const auto held = held_address_of(t, {r, 0, node, m->boot}, lease->value);
+    return known != all.end() && known->resource == r ? held == *known : !held;
+  });
+}
+
+// `changed`: only the holders of these resources have changed, so the other entries stay. Null: all may be outdated.
+void follow_node(transaction& t, const node_name& node, std::set<resource_name> resources,
+                 const std::set<resource_name>* changed = nullptr) {
+  if (changed != nullptr && is_current(t, node, *changed)) return;
   const auto& s = t.now();
   const auto* m = member_of(s, node);
   if (m == nullptr) return t.erase(address_lease_key{node});
@@ -109,13 +134,15 @@ void follow_node(transaction& t, const node_name& node, std::set<resource_name> 
   if (lease.terms.empty() || lease.terms.size() > address::max_lease_terms) begin_lease(t, node, lease);
 
   std::vector<address::held_address> addresses;
-  for (const auto& held : lease.addresses) resources.insert(held.resource);
-  for (const auto& resource : resources) {
-    const holder_key key{resource, 0, node, m->boot};
-    const auto* defined = address_definition(s, key);
-    if (defined == nullptr) continue;
-    if (auto ip = config::virtual_ip_of(*defined)) addresses.push_back({resource, *ip, protection_of(t, key, lease)});
-  }
+  for (const auto& held : lease.addresses)
+    if (changed == nullptr || changed->contains(held.resource))
+      resources.insert(held.resource);
+    else
+      addresses.push_back(held);
+  const auto kept = std::ssize(addresses);
+  for (const auto& resource : resources)
+    if (auto held = held_address_of(t, {resource, 0, node, m->boot}, lease)) addresses.push_back(std::move(*held));
+  std::ranges::inplace_merge(addresses, addresses.begin() + kept, {}, &address::held_address::resource);
   lease.addresses = std::move(addresses);
   std::erase_if(lease.observed, [&](const resource_name& r) {
     return !std::ranges::binary_search(lease.addresses, r, {}, &address::held_address::resource);
@@ -197,13 +224,13 @@ struct relevant_changes {
   const state& s;
   std::map<node_name, std::set<resource_name>> holders{};
   std::set<node_name> nodes{};
-  bool affects_leases = false;
+  std::set<resource_name> resources{}; // whose holders have changed or gone
+  bool affects_leases = false;         // by more than these
 
   void operator()(const holder_key& key) {
-    if (address_definition(s, key) != nullptr)
-      holders[key.node].insert(key.resource);
-    else if (s.find(key) == nullptr)
-      affects_leases = true;
+    const bool is_address = address_definition(s, key) != nullptr;
+    if (is_address) holders[key.node].insert(key.resource);
+    if (is_address || s.find(key) == nullptr) resources.insert(key.resource);
   }
   void operator()(const member_key& key) {
     nodes.insert(key.node);
@@ -244,13 +271,14 @@ void follow_addresses(transaction& t) {
   if (!changes.holders.empty())
     for (const auto& [key, owed] : t.now().all<inventory_key>()) changes.nodes.insert(key.node);
   for (const auto& node : changes.nodes) address_detail::waive_probes(t, node);
-  if (!changes.affects_leases && changes.holders.empty()) return;
+  if (!changes.affects_leases && changes.resources.empty()) return;
 
   // All of them, because a holder on one node can make that on another a stray.
   for (const auto& [key, lease] : t.now().all<address_lease_key>()) changes.holders[key.node];
+  const bool reviews_all = changes.affects_leases || t.now().constitution().level == oldest_level;
   bool freed = false;
   for (const auto& [node, resources] : changes.holders) {
-    address_detail::follow_node(t, node, resources);
+    address_detail::follow_node(t, node, resources, reviews_all ? nullptr : &changes.resources);
     if (address_detail::expire_if_proved(t, node)) freed = true;
   }
   if (!freed) return;

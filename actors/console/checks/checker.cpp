@@ -29,7 +29,7 @@ struct host_inspected {
 
 struct host_asked {
   check_key key;
-  std::size_t slot = 0;
+  std::optional<std::size_t> slot; // unset: no program follows, so the wait needs none
   result<agents::address::neighbour_answers> answers;
 };
 
@@ -70,7 +70,7 @@ void forget_old_checks(checker_actor* self) {
   auto now = env::now_of(self);
   std::erase_if(kept,
                 [&](const auto& each) { return !each.second.running && now >= each.second.asked_at + check_kept_for; });
-  static_assert(max_kept_checks > max_running_checks);
+  static_assert(max_kept_checks > max_running_checks + max_waiting_checks);
   if (kept.size() >= max_kept_checks)
     kept.erase(std::ranges::min_element(
         kept, {}, [](const auto& each) { return std::pair(each.second.running, each.second.asked_at); }));
@@ -121,14 +121,23 @@ void continue_check(checker_actor* self, const check_key& key, std::size_t slot)
 
 void on_inspection(checker_actor* self, const host_inspected& e) {
   constexpr duration answer_wait = std::chrono::milliseconds{250};
-  auto questions = self->state.kept.at(e.key).resource->inspected(e.found);
+  auto& check = *self->state.kept.at(e.key).resource;
+  auto questions = check.inspected(e.found);
   if (questions.empty()) return continue_check(self, e.key, e.slot);
-  self->state.env->addresses->ask(std::move(questions), answer_wait, env::reply_as<host_asked>(self, e.key, e.slot));
+  const auto is_running = [](const auto& each) { return each.second.running; };
+  const bool keeps_slot =
+      check.next() || std::cmp_greater(std::ranges::count_if(self->state.kept, is_running), max_waiting_checks);
+  self->state.slot_busy.at(e.slot) = keeps_slot;
+  self->state.env->addresses->ask(
+      std::move(questions), answer_wait,
+      env::reply_as<host_asked>(self, e.key, keeps_slot ? std::optional(e.slot) : std::nullopt));
 }
 
 void on_answers(checker_actor* self, const host_asked& e) {
-  self->state.kept.at(e.key).resource->answered(e.answers);
-  continue_check(self, e.key, e.slot);
+  auto& entry = self->state.kept.at(e.key);
+  entry.resource->answered(e.answers);
+  if (e.slot) return continue_check(self, e.key, *e.slot);
+  entry.running = false;
 }
 
 void answer_resource(checker_actor* self, const question_ptr& q) {

@@ -12,7 +12,8 @@
 
 namespace troupe::console::checks {
 
-inline constexpr std::size_t max_running_checks = 2; // of resources, for all clients together
+inline constexpr std::size_t max_running_checks = 2;  // of resources, for all clients together
+inline constexpr std::size_t max_waiting_checks = 16; // of addresses, which wait for their neighbours without a slot
 inline constexpr std::size_t max_kept_checks = 256;
 inline constexpr duration check_kept_for = std::chrono::minutes{2}; // after the last question
 inline constexpr duration snapshot_valid_for = std::chrono::seconds{2};

@@ -3,6 +3,7 @@
 #include "actors/console/service/caller_steps.hpp"
 #include "actors/console/service/request_review.hpp"
 #include "actors/operations/request_warnings.hpp"
+#include "messages/types/backoff.hpp"
 
 namespace troupe::console::serving {
 
@@ -11,7 +12,7 @@ namespace review_steps {
 using review_ptr = std::shared_ptr<request_review>;
 
 constexpr duration max_check_wait = std::chrono::seconds{5}; // a move may be urgent
-constexpr duration check_poll_interval = std::chrono::milliseconds{100};
+constexpr duration first_check_poll = std::chrono::milliseconds{10}, longest_check_poll = 10 * first_check_poll;
 
 struct await_checks {};
 struct poll_checks {};
@@ -22,6 +23,7 @@ caf::behavior move_checker(caf::event_based_actor* self, const operations::evalu
                            const ask_preview& asked, const std::string& user, duration limit) {
   const auto promise = std::make_shared<caf::response_promise>();
   const auto latest = std::make_shared<operations::verdict>(operations::verdict{.checks_pending = true});
+  const auto pause = std::make_shared<duration>(first_check_poll);
   const auto finish = [=] {
     promise->deliver(*latest);
     self->quit();
@@ -33,10 +35,12 @@ caf::behavior move_checker(caf::event_based_actor* self, const operations::evalu
             return caf::delegated<operations::verdict>{};
           },
           [=](poll_checks) {
-            operations::preview_operation(self, parts, asked, user, [=](result<operations::dry_run> run) {
+            const auto judged = [=](result<operations::dry_run> run) {
               if (run) *latest = std::move(run->judged);
-              run && latest->checks_pending ? self->delayed_send(self, check_poll_interval, poll_checks{}) : finish();
-            });
+              if (!run || !latest->checks_pending) return finish();
+              self->delayed_send(self, std::exchange(*pause, next_backoff(*pause, longest_check_poll)), poll_checks{});
+            };
+            operations::preview_operation(self, parts, asked, user, judged, true);
           },
           [=](checks_overdue) { finish(); }};
 }

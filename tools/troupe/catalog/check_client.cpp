@@ -17,15 +17,16 @@ using console::check_kind;
 using console::check_result;
 using console::check_task;
 
-constexpr unsigned max_silences = 4;                    // in a row; the daemon waits 1.5 s for each answer
-constexpr int shortest_pause = 10, longest_pause = 200; // milliseconds between rounds of questions
+constexpr unsigned max_silences = 4;                   // in a row; the daemon waits 1.5 s for each answer
+constexpr std::size_t max_overlapping = 16;            // jobs of one node
+constexpr int shortest_pause = 1, longest_pause = 200; // milliseconds between rounds of questions
 
 class check_run {
 public:
   check_run(const talk_options& o, const cluster_view& view, const std::vector<check_job>& jobs)
     : options_(o)
     , entry_(view.entry) {
-    for (const auto& job : jobs) nodes_[job.node].jobs.push_back(job);
+    for (const auto& job : jobs) nodes_[job.node].jobs.push_back({job});
     for (const auto& m : view.status.members)
       if (m.here != console::presence::joined && nodes_.contains(m.node))
         give_up(m.node, "the node is offline");
@@ -38,7 +39,7 @@ public:
     auto has_jobs = [](const auto& each) { return !each.second.jobs.empty(); };
     while (std::ranges::any_of(nodes_, has_jobs)) {
       for (auto& [name, queue] : nodes_)
-        if (auto status = may_ask(queue) ? ask_once(queue) : good; status != good) return status;
+        if (auto status = may_ask(queue) ? ask_node(queue) : good; status != good) return status;
       ::poll(nullptr, 0, std::exchange(pause_, next_backoff(pause_, longest_pause)));
     }
     return good;
@@ -47,29 +48,51 @@ public:
   std::vector<check_report> reports;
 
 private:
+  struct queued_job {
+    check_job job;
+    std::optional<instant> deadline{}; // unset: not yet begun
+  };
   struct node_queue {
-    std::deque<check_job> jobs;
-    std::optional<instant> deadline; // of the first job; unset: not yet begun
+    std::deque<queued_job> jobs;
     unsigned silences = 0;
   };
 
   [[nodiscard]] bool may_ask(const node_queue& queue) const {
     if (queue.jobs.empty()) return false;
-    if (queue.deadline || queue.jobs.front().task != check_task::device) return true;
+    const auto& [job, deadline] = queue.jobs.front();
+    if (deadline || job.task != check_task::device) return true;
     return std::ranges::none_of(nodes_, [&](const auto& each) {
-      const auto& other = each.second;
-      return other.deadline && other.jobs.front().task == check_task::device &&
-             other.jobs.front().subject == queue.jobs.front().subject;
+      const auto& others = each.second.jobs;
+      return !others.empty() && others.front().deadline && others.front().job.task == check_task::device &&
+             others.front().job.subject == job.subject;
     });
   }
 
-  int ask_once(node_queue& queue) {
-    auto job = queue.jobs.front();
-    if (!queue.deadline) queue.deadline = env::posix_now() + job.time_limit;
+  // A finished job leaves the queue, so its successor begins in the same round.
+  int ask_node(node_queue& queue) {
+    for (std::size_t at = 0, asked = 0; at < queue.jobs.size() && asked < max_overlapping; ++asked) {
+      if (at > 0 ? !queue.jobs[at].job.mostly_waits : !may_ask(queue)) break;
+      const auto left = queue.jobs.size();
+      if (const auto status = ask_once(queue, at); status != good) return status;
+      if (queue.silences > 0) break;
+      if (queue.jobs.size() == left) ++at;
+    }
+    return good;
+  }
+
+  int ask_once(node_queue& queue, std::size_t at) {
+    const auto job = queue.jobs[at].job;
+    const auto deadline = queue.jobs[at].deadline.value_or(env::posix_now() + job.time_limit);
+    queue.jobs[at].deadline = deadline;
     console::ask_node question{.node = job.node,
                                .what = console::about::check,
                                .subject = job.subject,
                                .check = {job.task, run_, entry_, job.interface}};
+    const auto finish = [&](const std::vector<console::check_line>& lines) {
+      for (const auto& line : lines) reports.push_back({job.node, job.task, job.subject, line});
+      queue.jobs.erase(queue.jobs.begin() + static_cast<std::ptrdiff_t>(at));
+      pause_ = shortest_pause;
+    };
     return ask_for<console::node_facts>(options_, question, [&](const console::node_facts& facts) {
       queue.silences = facts.silent.empty() ? 0 : queue.silences + 1;
       auto kind = job.task == check_task::device ? check_kind::device : check_kind::agent;
@@ -78,21 +101,13 @@ private:
       else if (!facts.checks.empty() && facts.checks.front().kind == check_kind::node)
         give_up(job.node, facts.checks.front().detail);
       else if (facts.left_out > 0)
-        finish(queue, {{kind, check_result::unchecked, {}, "the result is too large"}});
+        finish({{kind, check_result::unchecked, {}, "the result is too large"}});
       else if (facts.silent.empty() && !facts.check_pending)
-        finish(queue, facts.checks);
-      else if (env::posix_now() > *queue.deadline)
-        finish(queue, {{kind, check_result::unchecked, {}, "no result within " + conf::text_of(job.time_limit)}});
+        finish(facts.checks);
+      else if (env::posix_now() > deadline)
+        finish({{kind, check_result::unchecked, {}, "no result within " + conf::text_of(job.time_limit)}});
       return good;
     });
-  }
-
-  void finish(node_queue& queue, const std::vector<console::check_line>& lines) {
-    const auto& job = queue.jobs.front();
-    for (const auto& line : lines) reports.push_back({job.node, job.task, job.subject, line});
-    queue.jobs.pop_front();
-    queue.deadline.reset();
-    pause_ = shortest_pause;
   }
 
   void give_up(const node_name& node, const std::string& why) {

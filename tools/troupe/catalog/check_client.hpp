@@ -12,7 +12,8 @@ struct check_job {
   console::check_task task{};
   std::string subject; // a resource or a device
   duration time_limit{};
-  std::string interface{}; // of check_task::new_address
+  std::string interface{};   // of check_task::new_address
+  bool mostly_waits = false; // as an address does for its neighbours, so several such jobs may overlap
 };
 
 struct check_report {
@@ -31,7 +32,7 @@ struct cluster_view {
 };
 int with_cluster_view(const talk_options& o, const std::function<int(const cluster_view&)>& use);
 
-// Each node runs one job at a time, and each device is tested by one node at a time, because many allow only one
+// Each node runs one agent at a time, and each device is tested by one node at a time, because many allow only one
 // session. A node that is offline or does not answer gets one `unchecked` report. Calls `use` unless the daemon
 // refuses.
 int run_checks(const talk_options& o, const cluster_view& view, const std::vector<check_job>& jobs,

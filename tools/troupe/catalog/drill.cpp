@@ -75,10 +75,14 @@ void print_check(const check_report& r) {
 
 std::vector<check_job> resource_jobs(const config::cluster& c, const std::set<resource_name>& resources) {
   std::vector<check_job> out;
+  std::set<resource_name> addresses;
+  for (const auto& r : c.resources)
+    if (config::is_address(r) && !r.drill) addresses.insert(r.name);
   for (const auto& n : c.nodes) {
     auto never = config::never_on(c, n.name);
     for (const auto& r : resources)
-      if (!n.witness && !never.contains(r)) out.push_back({n.name, check_task::resource, r.text, resource_time_limit});
+      if (!n.witness && !never.contains(r))
+        out.push_back({n.name, check_task::resource, r.text, resource_time_limit, {}, addresses.contains(r)});
   }
   return out;
 }
