@@ -3,7 +3,7 @@
 
 The node that runs the only resource loses power. Each node has a BMC on level 1, and a PDU on level 2 serves all.
 The time runs until the resource starts on another node, and includes the agents. Each run has a new cluster.
-The case "tested" has three nodes under Troupe, a long `tolerate`, and a plug that has passed a fence test.
+The cases "tested" and "leader" have three nodes under Troupe, a long `tolerate`, and plugs that have passed a test.
 The first run installs Pacemaker and the fence agents in a Debian root, in build-other/pacemaker.
 """
 import argparse
@@ -17,15 +17,17 @@ SOURCE = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(SOURCE / "tools"))
 from lab import bmc, fenced_clusters, measure, network  # noqa: E402
 
-DEAD_BMC_ALLOWANCE = 6  # seconds after `tolerate`
-LONG_TOLERATE, TESTED_TARGET = 10, 4  # seconds
+LONG_TOLERATE = 10  # seconds
+TARGETS = {"dead": 6, "tested": 3, "leader": 3}  # seconds
+TESTED = ("tested", "leader")
 MANAGERS = {"troupe": fenced_clusters.troupe, "pacemaker": fenced_clusters.pacemaker}
 BMC_STATES = {"working": "the BMC works", "dead": "the BMC loses power too",
-              "tested": f"the BMC works and has passed a fence test; tolerate is {LONG_TOLERATE} s"}
+              "tested": f"the BMC works and has passed a fence test; tolerate is {LONG_TOLERATE} s",
+              "leader": "the same, and the node is the leader"}
 
 
 def failover_time(manager: str, build: pathlib.Path, nodes: int, state: str) -> float:
-    settings = {"tolerate": LONG_TOLERATE, "tested": True} if state == "tested" else {}
+    settings = {"tolerate": LONG_TOLERATE, "tested": True, "on_leader": state == "leader"} if state in TESTED else {}
     with MANAGERS[manager](build, [f"n{i + 1}" for i in range(nodes)], **settings) as c:
         if state == "dead":
             c.bmcs.unplug(c.holder)
@@ -39,8 +41,7 @@ def failover_time(manager: str, build: pathlib.Path, nodes: int, state: str) -> 
 def figure(manager: str, times: list[float], state: str) -> str:
     median = statistics.median(times)
     text = f"{median:6.1f} s   ({min(times):.1f} to {max(times):.1f}, n={len(times)})"
-    if manager == "troupe" and state != "working":
-        target = TESTED_TARGET if state == "tested" else fenced_clusters.TOLERATE + DEAD_BMC_ALLOWANCE
+    if manager == "troupe" and (target := TARGETS.get(state)):
         text += f"   target {target} s" + ("   MISSED" if median > target else "")
     return text
 
@@ -69,7 +70,7 @@ def main() -> int:
     failures = 0
     for nodes in o.nodes:
         for state in o.bmc:
-            managers = [m for m in o.managers if state != "tested" or (m, nodes) == ("troupe", 3)]
+            managers = [m for m in o.managers if state not in TESTED or (m, nodes) == ("troupe", 3)]
             if managers:
                 print(f"{nodes} nodes, {BMC_STATES[state]}")
             for manager in managers:

@@ -92,7 +92,7 @@ def main():
         runs = [many(o.bin, o.resources) for _ in range(o.runs)]
         # Each node looks first whether they run there, before any is started.
         agents = measure.bare(measure.probe_calls(3 * o.resources) + measure.start_calls(o.resources), PARALLEL)
-        measure.tell(f"{o.resources} resources from `apply` to started", [r[0] for r in runs], agents, 3.0)
+        measure.tell(f"{o.resources} resources from `apply` to started", [r[0] for r in runs], agents, 1.4)
         measure.tell("  the first of them", [r[1] for r in runs], 0.0, None)
     if o.only in (None, "among"):
         runs = [among(o.bin, AMONG) for _ in range(o.runs)]

@@ -19,6 +19,7 @@ frontend web
     http-request return status 200
 """
 HAPROXY_PID = "/run/haproxy.pid"
+PROCESS_CHECK = f'read -r pid < {HAPROXY_PID} && kill -0 "$pid"\n'
 
 
 def processes(node: Node, name: str) -> list[pathlib.Path]:
@@ -64,7 +65,7 @@ class KeepalivedContender(Contender):
 
     def configuration(self, c: Cluster) -> str:
         check = c.folder / "check"
-        check.write_text(f'read -r pid < {HAPROXY_PID} && kill -0 "$pid"\n')
+        check.write_text(PROCESS_CHECK)
         # Only version 3 has intervals below a second. The extra advert corrects ARP caches after a split brain.
         tuning = ["version 3", "advert_int 0.1", "higher_prio_send_advert true"] if self.tuned else []
         return "\n".join([

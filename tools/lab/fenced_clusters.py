@@ -1,6 +1,6 @@
 """One cluster under Troupe or Pacemaker: a BMC for each node on level 1, a PDU on level 2, and one resource.
 
-The resource runs on the last node. Timeouts and retries keep their defaults. A fenced node stays off.
+Timeouts and retries keep their defaults. A fenced node stays off.
 """
 import contextlib
 import dataclasses
@@ -31,26 +31,34 @@ def wait_for_voters(c: measure.Bench) -> None:
     c.wait("all nodes vote", lambda: all(len(n.says()["cluster"]["voters"]) == len(c.nodes) for n in c))
 
 
+def pass_fence_test(c: measure.Bench, name: str) -> None:
+    other = next(n for n in c if n.name != name)
+    wait_for_voters(c)
+    joins = len(events(other, "node_joined", node=name))
+    other.order("fence", name, "--no-settle")
+    c.wait("the node is fenced", lambda: events(other, "fenced", node=name))
+    c[name].machine.boot()
+    c.wait("the node has rejoined", lambda: len(events(other, "node_joined", node=name)) > joins)
+
+
 @contextlib.contextmanager
-def troupe(build: pathlib.Path, names: Sequence[str], tolerate: int = TOLERATE,
-           tested: bool = False) -> Iterator[FencedCluster]:
-    """With `tested`, the node of the resource has passed a fence test."""
+def troupe(build: pathlib.Path, names: Sequence[str], tolerate: int = TOLERATE, tested: bool = False,
+           on_leader: bool = False) -> Iterator[FencedCluster]:
+    """With `tested`, all nodes have passed a fence test. The resource runs on the leader, or on another node."""
     with measure.Bench(build / "bin", names=names) as c, bmc.Rack(c.network, c.power, c.folder / "bmc") as bmcs:
         pdu = (f'[fence.pdu]\nagent = "fence_pid"\ntargets = {toml(list(names))}\nlevel = 2\naction = "off"\n'
                f"params = {{ switch = {toml(c.power.path)} }}\n")
-        c.form(c.config(c.services(1, on=names[-1]), fencing=bmcs.devices('action = "off"\n') + pdu,
-                        tolerate=f"{tolerate}s"))
-        c.quiet(1, on=names[-1])
-        if tested:
-            wait_for_voters(c)
-            c[names[0]].order("fence", names[-1], "--no-settle")
-            c.wait("the node is fenced", lambda: events(c[names[0]], "fenced", node=names[-1]))
-            c[names[-1]].machine.boot()
-            c.wait("the node has rejoined", lambda: len(events(c[names[0]], "node_joined", node=names[-1])) > 1)
-            c.quiet(1, on=names[-1])
+        c.form(c.config(c.services(1), fencing=bmcs.devices('action = "off"\n') + pdu, late_margin="1s"))
+        for name in names if tested else ():
+            pass_fence_test(c, name)
         wait_for_voters(c)
-        c[names[0]].order("device", "test")
-        yield FencedCluster(names[-1], bmcs, c.ear, lambda name: c[name].machine.crash())
+        leader = c[c.leader()]
+        leader.order("set", "cluster.tolerate", f"{tolerate}s")
+        holder = next(name for name in reversed(names) if (name == leader.name) == on_leader)
+        c.wait("the resource can move", lambda: leader.troupe("move", "r0", holder).status == 0)
+        c.quiet(1, on=holder)
+        leader.order("device", "test")
+        yield FencedCluster(holder, bmcs, c.ear, lambda name: c[name].machine.crash())
 
 
 def stonith_resource(node: str, params: dict[str, str]) -> str:

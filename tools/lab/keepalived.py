@@ -19,10 +19,11 @@ def inside(node: Node) -> list[str]:
     return ["nsenter", "-t", str(node.machine.first), "--mount", "--net", "--pid", f"--wdns={node.cluster.folder}"]
 
 
-def start_service(node: Node, command: list[str], log: pathlib.Path) -> None:
+def start_service(node: Node, command: list[str], log: pathlib.Path, cgroup: pathlib.Path | None = None) -> None:
     """Starts a program in a session of its own, as a child of the machine's process 1."""
+    enter = ["sh", "-c", 'echo $$ > "$0/cgroup.procs" && exec "$@"', str(cgroup)] if cgroup else []
     with log.open("w") as output:
-        subprocess.run([*inside(node), "setsid", "--fork", *command], stdin=subprocess.DEVNULL, stdout=output,
+        subprocess.run([*enter, *inside(node), "setsid", "--fork", *command], stdin=subprocess.DEVNULL, stdout=output,
                        stderr=output, check=True, timeout=DEADLINE)
 
 
@@ -44,11 +45,11 @@ class Keepalived:
                 found.append(pid)
         return found
 
-    def start(self) -> None:
+    def start(self, cgroup: pathlib.Path | None = None) -> None:
         """Does not wait until it is ready. Does nothing if it runs."""
         if not self.pids():
             start_service(self.node, ["keepalived", "--dont-fork", "--log-console", "--no-syslog", "--vrrp",
-                                      "--config-id", self.node.name, "--use-file", str(self.file)], self.log)
+                                      "--config-id", self.node.name, "--use-file", str(self.file)], self.log, cgroup)
 
     def stop(self) -> None:
         for parent in self.pids()[:1]:
