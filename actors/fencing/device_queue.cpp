@@ -88,7 +88,7 @@ void device_work::report_silence(const job& reading, outputs& out) const {
 std::vector<device_work::waiting> device_work::take_readings_of(const node_name& target) {
   const auto is_other = [&](const waiting& w) { return !w.what.survey || w.what.target != target; };
   const auto own = std::ranges::stable_partition(queue_, is_other);
-  auto taken = std::ranges::to<std::vector>(own);
+  std::vector<waiting> taken(own.begin(), own.end());
   queue_.erase(own.begin(), own.end());
   return taken;
 }

@@ -73,7 +73,7 @@ def test_a_guessed_password_is_not_confirmed(c):
     for text in (right, right.replace("MARK", "wrong")):
         path.write_text(text)
         assert as_nobody(n1, "plan", path, "--json").json["changes"] == []
-    path.write_text(right.replace("9s", "8s"))
+    path.write_text(right.replace('"9s"', '"8s"'))
     assert len(as_nobody(n1, "plan", path, "--json").json["changes"]) == 1
     as_nobody(n1, "attribute", "set", "n1", "guess", "MARK1")
     c.wait("the denied request is shown as typed", lambda: "MARK1" in as_nobody(n1, "history").out)

@@ -86,10 +86,14 @@ def test_a_router_with_proxy_arp_is_no_second_machine(c):
     in_use = c["n1"].troupe("address", "add", "other", "10.77.0.100/24")
     assert in_use.status == 1 and "02:00:00:00:00:65" in in_use.err
     serve(c)
-    run(c["n2"], "ip", "address", "add", f"{FRONT}/24", "dev", "eth1")
-    found, = c.wait("status reports a second machine", lambda: c["n3"].findings("address-duplicate"))
+
+    def duplicates():
+        run(c["n2"], "ip", "address", "replace", f"{FRONT}/24", "dev", "eth1")  # a background probe may remove it
+        return c["n3"].findings("address-duplicate")
+
+    found, = c.wait("status reports a second machine", duplicates)
     assert found["nodes"] == ["n2"]
-    run(c["n2"], "ip", "address", "flush", "dev", "eth1", "to", FRONT)  # a background probe may have removed it
+    run(c["n2"], "ip", "address", "flush", "dev", "eth1", "to", FRONT)
     c["n1"].order("cleanup")
     await_ok(c)
 
