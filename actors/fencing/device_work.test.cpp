@@ -463,13 +463,15 @@ TEST_CASE("readings of one target share the silence of a device, and its answer 
   CHECK(b.told() == "metadata.1 4-status.2 4:silent 5:silent 6:silent ");
   SUBCASE("on") {
     b.answer(is_on);
-    CHECK(b.told().contains("5:failed the node is powered on again"));
+    const auto told = b.told();
+    for (const auto* each : {"4:failed", "5:failed", "6:failed"}) CHECK(told.contains(each));
+    CHECK_FALSE(told.contains("status"));
     CHECK(b.work.status().waiting == 0);
     CHECK_FALSE(b.work.status().at);
   }
   SUBCASE("off") {
     b.answer(is_off);
-    CHECK(b.told() == "4:reached 5-status.3 ");
+    CHECK(b.told() == "4:reached 6-status.3 ");
   }
 }
 

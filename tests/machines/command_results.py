@@ -22,7 +22,12 @@ def test_a_script_waits_until_the_node_is_fenced(make_lab):
     lab.power.broken.add("n3")
     lab["n3"].machine.crash()
     lab.wait("fencing fails", lambda: events(lab["n1"], "fence_failed", node="n3"))
-    answer = lab["n1"].troupe("fence", "n3", "--json")
+
+    def request():  # it is refused while an attempt is open
+        answer = lab["n1"].troupe("fence", "n3", "--json")
+        return "already being fenced" not in answer.err and answer
+
+    answer = lab.wait("the request is accepted", request)
     assert (answer.status, answer.json.get("result")) == (1, "blocked"), answer
     lab.power.broken.clear()
     lab["n1"].order("fence", "n3", "--if-needed")
