@@ -1,5 +1,6 @@
 #include "actors/fencing/fencing_suspects.hpp"
 
+#include "actors/detector/messages.hpp"
 #include "actors/fencing/fencing_split.hpp"
 
 namespace troupe::fencing {

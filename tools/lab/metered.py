@@ -59,6 +59,7 @@ class Daemon:
         return time.clock_gettime(~int(self.proc.name) << 3 | 2)
 
     def cpu_with_agents(self) -> float:
+        assert self.node.machine.cgroup, "the benchmark needs cgroup v2"
         stat = self.node.machine.cgroup / "cpu.stat"
         return self.cpu() + int(stat.read_text().split()[1]) / 1e6
 
