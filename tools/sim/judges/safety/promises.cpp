@@ -69,13 +69,9 @@ private:
 
   void fact(instant at, const command::command& what, const cluster::state& after) override {
     if (auto* r = std::get_if<command::report>(&what.what)) // a stop that could not even begin has failed, too
-      for (auto& item : r->items) {
+      for (auto& item : r->items)
         if (auto* done = std::get_if<command::act_done>(&item); done && done->end == command::act_end::failed)
           up_since_[done->resource.text].erase(machine_of(r->node));
-        const auto* check = std::get_if<command::checked>(&item); // that fails the start
-        if (check != nullptr && check->result == command::check_result::failed)
-          up_since_[check->resource.text].erase(machine_of(r->node));
-      }
     if (auto* round = std::get_if<command::notice_begun>(&what.what)) round_began_[round->resource.text] = at;
     if (auto* a = std::get_if<command::act>(&what.what); a) {
       cluster::holder_key key{a->at.resource, a->at.ordinal, a->at.node, cluster::member_of(after, a->at.node)->boot};
