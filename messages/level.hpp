@@ -30,6 +30,10 @@ enum class feature : std::uint32_t {
   value_access = 13, // access key `values`
   alert_secrets = 13, // an alert can use secrets
   kept_guests = 13, // a guest keeps running after a failed live migration
+  failed_instance_notices = 13, // an instance whose action has failed is notified before its own demotion or stop
+  address_options = 13, // `failback-delay`, the parameter `label`, a track's `user` and a hook's `ignore-exit-code`
+  missing_interfaces = 13, // an address does not start on a node that lacks its interface
+  senior_holders = 13, // if both nodes of a pair serve an address, a holder keeps it against a newcomer
 };
 
 constexpr std::uint32_t level_for(feature f) {

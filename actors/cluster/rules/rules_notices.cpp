@@ -5,7 +5,9 @@
 // not waited for: that is ready()'s to see; a daemon that is back before the stage is over is asked anew.
 // Time ends no stage: a node reports when its agent ends or is ended.
 // Told is also one that a probe has found failed: after a loss of power PostgreSQL's pgsqlms recovers the
-// database in the notice before its stop, which fails without that.
+// database in the notice before its stop, which fails without that. For the same reason, an instance whose start,
+// promotion or demotion has failed is notified before its own demotion or stop. It takes part in no other round, which
+// it could only delay.
 //
 // An instance that went with its node was never stopped by anybody, and for the others that is a stop all the same: some
 // have to forget it, or it counts for ever. So the proof of its node's death notes whom nobody has told of, and a round
@@ -39,6 +41,17 @@ std::map<node_name, session_id> to_be_told(const state& s, const resource_name& 
     if (here && (std::holds_alternative<running>(h.now) || found_crashed)) out[key.node] = *session;
   });
   return out;
+}
+
+void add_failed_subjects(const state& s, const command::notice_begun& c, std::map<node_name, session_id>& told) {
+  if (c.operation != config::action::stop && c.operation != config::action::demote) return;
+  const bool only_retired = !notifies(s.config().value, c.resource);
+  for (const auto& p : c.operation == config::action::stop ? c.what.stopping : c.what.demoting) {
+    const auto session = acting_session(s, p.node);
+    const auto* h = session ? s.find(holder_key{c.resource, p.ordinal, p.node, member_of(s, p.node)->boot}) : nullptr;
+    if (h != nullptr && std::holds_alternative<failed>(h->value.now) && (!only_retired || keeps_notifications(h->value)))
+      told[p.node] = *session;
+  }
 }
 
 std::vector<command::placement> active_places(const state& s, const resource_name& resource) {
@@ -164,6 +177,8 @@ refusal check(const state& s, const provenance&, const command::notice_begun& c)
 
 void effect(transaction& t, const provenance&, const command::notice_begun& c) {
   auto told = to_be_told(t.now(), c.resource);
+  if (t.now().has(feature::failed_instance_notices) && !tells_of_the_gone(t.now(), c) && !is_announcement(t.now(), c))
+    add_failed_subjects(t.now(), c, told);
   auto stage = told.empty() ? command::notice_stage::acting : command::notice_stage::before;
   if (tells_of_the_gone(t.now(), c)) {
     if (pending_announcement(t.now(), c.resource))

@@ -102,6 +102,25 @@ std::vector<std::string> nodes_of(const std::vector<command::placement>& places)
   return out;
 }
 
+TEST_CASE("an instance whose start has failed is notified before its own stop, and of nothing else") {
+  for (const auto level : {oldest_level, known_level}) {
+    stage c(with_redis(), level);
+    c.assign({"n1"});
+    c.settle();
+    c.assign({"n1", "n2"});
+    while (c.held("redis", "n2") == nullptr) c.go(), c.told_all();
+    c.end("n2", command::act_end::failed, 1);
+    lines asked;
+    for (int step = 0; step < 20 && c.held("redis", "n2") != nullptr && !c.held("redis", "n2")->open; ++step) {
+      if (c.open() && c.open()->asked.contains(node_name{"n2"})) asked.emplace_back(name_of(c.open()->operation));
+      c.told_all();
+      c.go();
+    }
+    CHECK(asked == (level == known_level ? lines{"stop"} : lines{}));
+    REQUIRE(c.held("redis", "n2")->open);
+  }
+}
+
 TEST_CASE("who is demoted for a failure, and is to be promoted again, is named as both in both rounds") {
   stage c;
   c.assign({"n1", "n2", "n3"}, "n1");

@@ -20,7 +20,10 @@ constexpr duration well_for = std::chrono::seconds{20}; // before it counts who 
 class notice_observer final : public weather_observer {
 public:
   void happened(const truth_event& event) override {
-    if (event.kind == truth_kind::service_started) died_.erase({event.slice, event.machine});
+    if (event.kind == truth_kind::service_started) {
+      died_.erase({event.slice, event.machine});
+      never_ready_.erase({event.slice, event.machine});
+    }
     if (event.kind != truth_kind::service_stopped) return;
     up_since_[event.slice].erase(event.machine);
     died_.insert({event.slice, event.machine}); // perhaps before its start has ended
@@ -59,6 +62,7 @@ private:
       return; // one that could not speak to them may last until now
     for (auto& [who, since] : up_since_[op.slice]) {
       if (since + well_for >= before || left_alone_at_[{op.slice, who}] >= before) continue;
+      if (never_ready_.contains({op.slice, who}) && who != op.machine) continue; // only its own stop concerns it
       count_case();
       if (!told.contains(who))
         report(op.at, "I14",
@@ -69,9 +73,14 @@ private:
 
   void fact(instant at, const command::command& what, const cluster::state& after) override {
     if (auto* r = std::get_if<command::report>(&what.what)) // a stop that could not even begin has failed, too
-      for (auto& item : r->items)
+      for (auto& item : r->items) {
         if (auto* done = std::get_if<command::act_done>(&item); done && done->end == command::act_end::failed)
           up_since_[done->resource.text].erase(machine_of(r->node));
+        const auto* check = std::get_if<command::checked>(&item);
+        if (check == nullptr || check->result != command::check_result::failed) continue;
+        never_ready_.emplace(check->resource.text, machine_of(r->node));
+        if (!after.has(feature::failed_instance_notices)) up_since_[check->resource.text].erase(machine_of(r->node));
+      }
     if (auto* round = std::get_if<command::notice_begun>(&what.what)) round_began_[round->resource.text] = at;
     if (auto* a = std::get_if<command::act>(&what.what); a) {
       cluster::holder_key key{a->at.resource, a->at.ordinal, a->at.node, cluster::member_of(after, a->at.node)->boot};
@@ -93,6 +102,7 @@ private:
   std::map<std::string, instant> asked_since_; // for notices
   std::map<std::string, instant> round_began_;
   std::set<std::pair<std::string, machine_index>> died_;
+  std::set<std::pair<std::string, machine_index>> never_ready_; // a health check has failed its start or promotion
   std::map<std::string, std::map<machine_index, instant>> up_since_;
   std::map<std::string, std::map<std::string, std::set<machine_index>>> told_; // by slice and action
 };
