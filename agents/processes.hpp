@@ -43,6 +43,8 @@ struct command {
   bool output_is_prose = false; // no program parses it, so every secret of the node can be masked in it
   bool merges_output = false;   // standard output goes to standard error, of which the end is kept
   std::string url{};            // the program only requests this URL, so health::direct_checks may do so instead
+  // A program without a #! line is run by /bin/sh, as by execvp(3). Never for an agent: an empty file would succeed.
+  bool may_be_plain_script = false;
 };
 
 struct exited {

@@ -45,6 +45,7 @@ public:
   [[nodiscard]] duration answered_for(instant now) const {
     return answers_ == answers_until_conflict ? now - answered_since_ : duration{};
   }
+  [[nodiscard]] instant answered_since() const { return answered_since_; }
   [[nodiscard]] instant peer_answered_at() const { return peer_answered_at_; }
 
 private:

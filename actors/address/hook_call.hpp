@@ -14,6 +14,7 @@ inline constexpr duration hook_kill_grace = std::chrono::seconds{1}; // after it
                                            agents::variable_map variables);
 
 // One line that ends with the end of the output. Unset: the hook has succeeded.
-[[nodiscard]] std::optional<std::string> hook_failure_in(const agents::outcome& how, const conf::secrets& passwords);
+[[nodiscard]] std::optional<std::string> hook_failure_in(const config::hook& hook, const agents::outcome& how,
+                                                         const conf::secrets& passwords);
 
 } // namespace troupe::address

@@ -168,7 +168,8 @@ void on_run_end(hooks_actor* self, const run_ended& e) {
   auto& a = found->second;
   if (!a.run || a.run->scope != e.scope || a.run->is_being_killed != e.was_killed) return;
   a.stuck.ended(a.run->what.what.command.at(0), e.scope.scope, e.how);
-  auto failure = e.was_killed ? "killed, because the state had changed" : hook_failure_in(e.how, state.passwords);
+  auto failure = e.was_killed ? "killed, because the state had changed"
+                              : hook_failure_in(a.run->what.what, e.how, state.passwords);
   if (failure)
     say(state, env::log_level::warning,
         fmt::format("hook {} of {} failed: {}", a.run->what.what.command.at(0), found->first.text, *failure));

@@ -36,6 +36,7 @@ public:
   pair_view read() {
     out_.peer = cluster::peer_in_pair(s_, own_.self).value_or(node_name{});
     out_.takes_gaps = s_.has(feature::outage_ranges);
+    out_.knows_seniority = s_.has(feature::senior_holders);
     out_.is_first = own_.self < out_.peer;
     out_.length = s_.config().value.tolerate;
     out_.is_voter = std::ranges::count(s_.constitution().voters, own_.self, [](const auto& v) { return v.node; }) > 0;

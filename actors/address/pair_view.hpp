@@ -43,6 +43,7 @@ struct pair_view {
   std::vector<pair_address> addresses{}; // sorted by resource
   bool peer_has_left = false;            // gracefully, so it serves nothing
   bool takes_gaps = false;               // feature::outage_ranges
+  bool knows_seniority = false;          // feature::senior_holders
 };
 
 struct own_facts {

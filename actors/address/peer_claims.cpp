@@ -41,6 +41,11 @@ instant peer_claims::next_deadline(instant now) const {
   return current_until_ > now ? std::min(send_at_, current_until_) : send_at_;
 }
 
+std::optional<instant> peer_claims::stood_in_at() const {
+  if (!last_ || last_->stood_in_at <= duration{} || last_->stood_in_at > last_->number.sent) return std::nullopt;
+  return heard_at_ - (last_->number.sent - last_->stood_in_at);
+}
+
 bool peer_claims::claims(address_id id, instant now) const {
   return last_ && now < current_until_ && std::ranges::count(last_->served, id) > 0;
 }

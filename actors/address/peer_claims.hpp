@@ -29,6 +29,9 @@ public:
   // The peer has answered a recent message. A message that has waited through a pause of this daemon shows nothing.
   [[nodiscard]] bool is_in_contact(instant now) const { return confirmed_ && now < *confirmed_ + length_ / 2; }
   [[nodiscard]] bool has_log() const { return last_ && last_->has_log; }
+  // When the peer began to stand in, by this node's clock. Unset: it does not.
+  [[nodiscard]] std::optional<instant> stood_in_at() const;
+  [[nodiscard]] bool keeps_contested() const { return last_ && last_->keeps_contested; }
   [[nodiscard]] bool was_in_contact() const { return was_in_contact_; }
   [[nodiscard]] instant heard_at() const { return heard_at_; }
 

@@ -68,6 +68,8 @@ void stand_in::notice_contact(instant now) {
   peer_starts_since_ = awaits_peer ? std::optional(peer_starts_since_.value_or(now)) : std::nullopt;
   if (!view_.peer.empty()) adoption_due_ = now + 2 * grant_time(view_.length);
   if (is_together(now)) together_at_ = std::max(together_at_, peer_.heard_at());
+  const auto is_contested = [&](const auto& each) { return each.second.has.is_active && is_claimed(each.second, now); };
+  if (stood_in_at_ && is_together(now) && std::ranges::none_of(entries_, is_contested)) stood_in_at_.reset();
   if (is_late(now)) return;
   for (auto& [name, e] : entries_) e.arp = {};
   asked_.clear();
@@ -100,7 +102,12 @@ void stand_in::receive(const pair_claims& told, instant now) {
     const auto id = id_of(each.second.is.ip);
     return each.second.has.is_active && peer_.claims(id, now) && std::ranges::count(told.served, id) == 0;
   };
-  announces_ = announces_ || follows_silence || std::ranges::any_of(entries_, is_released);
+  announces_ = announces_ || follows_silence;
+  for (const auto& each : entries_) {
+    if (!is_released(each)) continue;
+    announces_ = true;
+    entries_.at(each.second.is.first).arp = {}; // the peer's answers are out of date
+  }
   peer_stood_in_ = peer_.receive(told, now) || peer_stood_in_;
 }
 
@@ -135,18 +142,33 @@ obstacle stand_in::rule_against(const entry& e, instant now) const {
   return chosen->second ? e.is.unfit : obstacle::overridden;
 }
 
+// By more than the time in which two nodes may begin together. One address decides for its set.
+bool stand_in::has_served_longer(const entry& e) const {
+  const auto& first = entries_.at(e.is.first);
+  return first.has.is_active && peer_.stood_in_at() > first.active_since + round_limit(view_.length);
+}
+
+// Only the second node compares, so the two never disagree.
 bool stand_in::must_yield(entry& e, instant now) {
-  if (!is_claimed(e, now))
+  if (!is_claimed(e, now)) {
     e.conflict_since.reset();
-  else if (!e.conflict_since)
+  } else if (!e.conflict_since) {
     e.conflict_since = now;
+    e.is_senior = !view_.is_first && has_served_longer(e);
+  }
   if (bugs_.never_yields || view_.peer.empty()) return false;
   // Without a log, this node may have missed that the cluster has grown, or has removed the key or this node. The
   // holder that the log has chosen then never yields.
   const bool may_be_outdated = e.is.here == logged::no && !has_log(now);
   if (may_be_outdated && arp_of(e).answered_for(now) >= 2 * longest_conflict) return true;
-  if (view_.is_first) return e.conflict_since && now >= *e.conflict_since + longest_conflict;
-  return e.conflict_since || arp_of(e).peer_answers() >= answers_until_conflict;
+  if (e.conflict_since) {
+    const bool loses = view_.is_first ? peer_.keeps_contested() : !e.is_senior;
+    return loses || now >= *e.conflict_since + longest_conflict;
+  }
+  if (view_.is_first || arp_of(e).peer_answers() < answers_until_conflict) return false;
+  // When a split heals, ARP can pass before the claims do. Nodes that have begun together need not wait for those.
+  const bool may_be_senior = view_.knows_seniority && arp_of(e).answered_since() > e.active_since + view_.length;
+  return !may_be_senior || arp_of(e).answered_for(now) >= longest_conflict;
 }
 
 obstacle stand_in::against_keeping(entry& e, instant now) {
@@ -217,6 +239,17 @@ void stand_in::decide(entry& e, instant now) {
   set(may_pass ? order_kind::hold_back : order_kind::withdraw, *why);
 }
 
+// Not before this node has removed the addresses that it yields, because its claims still name them.
+bool stand_in::keeps_contested() const {
+  bool keeps = false;
+  for (const auto& [name, e] : entries_) {
+    if (!e.has.is_active || !e.conflict_since) continue;
+    if (!e.is_senior || e.ordered != order_kind::serve) return false;
+    keeps = true;
+  }
+  return keeps;
+}
+
 // --- asking ---
 
 // A frozen holder answers until its gate closes, which is about when the pair is apart.
@@ -269,7 +302,12 @@ pair_step stand_in::next(const service_of& services, instant now) {
   for (auto& [name, e] : entries_) {
     if (peer_.claims(id_of(e.is.ip), now)) claimed_sets_.insert(e.is.first);
     const auto has = services(e.is);
-    if (has.is_active && !e.has.is_active && has.is_gated && is_apart(now)) ++stand_ins_, e.began_at = now;
+    if (has.is_active && !e.has.is_active) e.active_since = now;
+    if (has.is_active && !e.has.is_active && has.is_gated && is_apart(now)) {
+      ++stand_ins_;
+      e.began_at = now;
+      stood_in_at_ = stood_in_at_.value_or(now);
+    }
     measure(e, has, now);
     e.has = has;
     if (name == e.is.first && !has.is_active && e.is.here != logged::starting && rule_against(e, now) != obstacle::none)
@@ -282,6 +320,8 @@ pair_step stand_in::next(const service_of& services, instant now) {
     if (e.has.is_active) own.served.push_back(id_of(e.is.ip));
   }
   std::ranges::sort(own.served);
+  if (view_.knows_seniority && stood_in_at_) own.stood_in_at = stood_in_at_->time_since_epoch();
+  own.keeps_contested = keeps_contested();
   if (!view_.peer.empty() && !entries_.empty()) step.to_peer = peer_.to_send(std::move(own), now);
   step.to_ask = next_round(now);
   step.to_report = next_report(now);

@@ -17,7 +17,7 @@
 
 namespace troupe::address {
 
-// If both still serve after this time, the second node cannot hear the first, which then yields.
+// If both still serve after this time, the node that should yield cannot hear the other, which then yields instead.
 inline constexpr duration longest_conflict = std::chrono::milliseconds{2500};
 
 struct arp_round {
@@ -70,6 +70,8 @@ private:
     instant ordered_at{};
     obstacle why_not = obstacle::none;
     std::optional<instant> conflict_since{};
+    bool is_senior = false; // in that conflict: this node is the second, and served before its peer stood in
+    instant active_since{};
     instant began_at{}; // as a stand-in
     arp_watch arp{};    // only that of `is.first` is used
     gap_meter gap{};
@@ -91,11 +93,13 @@ private:
   [[nodiscard]] bool asks_for(const entry& e) const { return !e.is.ignores_arp && !e.is.interface.empty(); }
   [[nodiscard]] bool is_claimed(const entry& e, instant now) const;
   [[nodiscard]] obstacle rule_against(const entry& e, instant now) const;
+  [[nodiscard]] bool has_served_longer(const entry& e) const;
   [[nodiscard]] bool must_yield(entry& e, instant now);
   [[nodiscard]] obstacle against_keeping(entry& e, instant now);
   [[nodiscard]] bool may_begin_alone(const entry& e, instant now) const;
   [[nodiscard]] std::optional<obstacle> against_beginning(const entry& e, instant now) const;
   void decide(entry& e, instant now);
+  [[nodiscard]] bool keeps_contested() const;
   [[nodiscard]] duration ask_interval(instant now) const;
   [[nodiscard]] std::optional<arp_round> next_round(instant now);
   void set_deadline(instant now);
@@ -122,6 +126,7 @@ private:
   instant peer_left_at_{};
   std::optional<instant> peer_starts_since_; // an address that it does not claim yet
   std::uint32_t stand_ins_ = 0;
+  std::optional<instant> stood_in_at_; // first, since the pair was last together
   bool announces_ = false, peer_stood_in_ = false;
 
   std::vector<resource_name> asked_; // in the round that is running

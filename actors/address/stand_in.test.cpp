@@ -113,18 +113,59 @@ TEST_CASE("a pair keeps its promises with each link cut in each direction" * doc
   check_all({1, 2, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15});
 }
 
-TEST_CASE("when only ARP returns after a total split, the second node yields within three seconds") {
+TEST_CASE("when only ARP returns after a total split, the second node yields within five seconds") {
   for (std::size_t voter = 0; voter < 2; ++voter) {
     auto w = running_pair(voter, 1);
     cut(w, 0b1111);
     w.pass(10s);
     REQUIRE((w.serves(0) && w.serves(1)));
     cut(w, 0b0011);
-    w.pass(3s);
+    w.pass(5s);
     CHECK(w.serves(0));
     CHECK_FALSE(w.serves(1));
     CHECK(w.nobody == 0ms);
   }
+}
+
+TEST_CASE("when a total split heals, the node that has served throughout keeps the address") {
+  for (const auto what : {fault::none, fault::reboot, fault::restart, fault::power_cut})
+    for (const auto claims_are_late_by : {0ms, 2000ms})
+      for (unsigned bits = 0; bits < 8; ++bits) {
+        const std::size_t voter = bits & 1U, holder = (bits >> 1U) & 1U, other = 1 - holder;
+        INFO(fmt::format("fault {}, bits {:03b}, late by {} ms", static_cast<int>(what), bits, claims_are_late_by.count()));
+        auto w = running_pair(voter, holder, bits >= 4);
+        cut(w, 0b1111);
+        if (what == fault::power_cut) { // the holder boots first, and stands in too
+          w.crash(0), w.crash(1), w.boot(holder);
+          w.pass(20s);
+          w.boot(other);
+        } else {
+          begin_fault(w, what, other);
+        }
+        w.pass(15s);
+        REQUIRE((w.serves(0) && w.serves(1)));
+        cut(w, 0b0011);
+        w.pass(claims_are_late_by);
+        cut(w, 0);
+        w.both = {};
+        for (auto passed = 0ms; passed < 8s; passed += 20ms) {
+          w.pass(20ms);
+          REQUIRE(w.serves(holder));
+        }
+        CHECK(w.both <= 500ms);
+        CHECK(w.log.holder == holder);
+      }
+}
+
+TEST_CASE("a senior holder yields after all if the newcomer cannot hear it") {
+  auto w = running_pair(0, 1);
+  cut(w, 0b1111);
+  w.pass(15s);
+  cut(w, 0b1110);
+  w.pass(longest_conflict + 500ms);
+  CHECK(w.serves(0));
+  CHECK_FALSE(w.serves(1));
+  CHECK(w.nobody == 0ms);
 }
 
 TEST_CASE("a stand-in without a log yields to a machine that keeps answering, even as the first node") {
@@ -244,7 +285,7 @@ TEST_CASE("a stand-in removes its address when the daemon shuts down") {
 }
 
 TEST_CASE("the claims for all addresses of a cluster fit one datagram") {
-  pair_claims all{{1, 1s}, {2, 2s}, true, 1, std::vector<address_id>(config::max_virtual_ips, 7)};
+  pair_claims all{{1, 1s}, {2, 2s}, true, 1, std::vector<address_id>(config::max_virtual_ips, 7), 1s, true};
   const auto bytes = embedded::encode(lease_message{all});
   CHECK(bytes.size() <= transport::max_datagram_payload);
   CHECK(embedded::decode<lease_message>(bytes).value() == lease_message{all});

@@ -155,7 +155,9 @@ private:
     a.peer_holds = known.holder == 1 - n;
     a.is_observed = a.peer_holds && known.is_observed;
     a.may_adopt = a.peer_may_adopt = true;
-    d.pair.follow({names.at(1 - n), n == 0, tolerate, n == voter_, has_log, known.online.at(1 - n), false, {a}}, now);
+    pair_view view{names.at(1 - n), n == 0, tolerate, n == voter_, has_log, known.online.at(1 - n), false, {a}};
+    view.knows_seniority = true;
+    d.pair.follow(std::move(view), now);
     if (!d.has_joined) return;
     lease_record lease{log_index{1}, {{{names[0], names[1]}, tolerate}}, {{vip, ip}}};
     lease.revoked = !known.online.at(n);

@@ -78,6 +78,7 @@ kernel_sources += files(
   'rules/rules_pair.cpp',
   'addresses/address_reach.cpp',
   'addresses/address_tracking.cpp',
+  'addresses/failback_delay.cpp',
   'rules/rules_denied.cpp',
   'rules/rules_attributes.cpp',
   'rules/rules_calendars.cpp',

@@ -1,5 +1,6 @@
 #include "actors/supervisor/director.hpp"
 
+#include "actors/cluster/addresses/plain_pair.hpp"
 #include "actors/cluster/attributes/leaving_mark.hpp"
 #include "actors/cluster/fencing/device_reach.hpp"
 #include "actors/cluster/holdings.hpp"
@@ -107,6 +108,9 @@ void on_placed(director_actor* self, placed& p) {
   auto items = state.places.changes(seen(self), std::move(p.news));
   for (auto& move : moves_of(seen(self), items)) say(self, env::log_level::info, move);
   explain_moves(seen(self), items, state.placed_at);
+  for (auto& each : items) // the adoption of a stand-in may reach the log first, and must not be undone
+    if (cluster::fails_over_in_pair(seen(self), each.resource))
+      each.replaces = {.kind = command::relies_on::what::assignment, .version = state.placing_at};
   if (!items.empty())
     state.assigned_on_its_way =
         propose(self, command::assigned{std::move(items)}, reason::placement, state.placing_causes);
@@ -338,7 +342,10 @@ void begin(director_actor* self, const cluster::state_is& s) {
 void on_told(director_actor* self, const cluster::told_client& told) {
   auto& state = self->state;
   if (told.client != state.client) return;
-  if (state.assigned_on_its_way == told.sequence) state.assigned_on_its_way.reset();
+  if (state.assigned_on_its_way == told.sequence) {
+    state.assigned_on_its_way.reset();
+    if (told.answer.refused == refusal::stale_if) return state.places.begin(seen(self));
+  }
   auto act = state.acts_on_their_way.extract(told.sequence);
   if (!act.empty()) {
     auto& cell = act.mapped();

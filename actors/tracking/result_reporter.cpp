@@ -1,6 +1,7 @@
 #include "actors/tracking/result_reporter.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "messages/level.hpp"
 #include "messages/types/backoff.hpp"
 
 #include <algorithm>
@@ -13,7 +14,7 @@ void result_reporter::follow(const cluster::member* m) {
 
 void result_reporter::follow(const address::tracking_results* record) {
   logged_ = record != nullptr ? *record : address::tracking_results{};
-  for (auto& each : logged_.conditions) each.spells.clear();
+  for (auto& each : logged_.conditions) each.spells.clear(), each.since = {};
 }
 
 void result_reporter::take(const cluster::state& whole) {
@@ -21,6 +22,7 @@ void result_reporter::take(const cluster::state& whole) {
   const auto* record = whole.find(cluster::tracking_key{self_});
   follow(record != nullptr ? &record->value : nullptr);
   index_ = whole.index();
+  level_ = whole.constitution().level;
 }
 
 void result_reporter::take(const cluster::delta& news) {
@@ -29,6 +31,8 @@ void result_reporter::take(const cluster::delta& news) {
       follow(m->now ? &m->now->value : nullptr);
     if (const auto* t = std::get_if<cluster::row_change<cluster::tracking_key>>(&each); t && t->key.node == self_)
       follow(t->now ? &t->now->value : nullptr);
+    if (const auto* c = std::get_if<cluster::row_change<cluster::charter_key>>(&each); c && c->now)
+      level_ = c->now->value.level;
   }
   index_ = news.at;
   if (std::exchange(awaits_log_, false)) retry_at_.reset(); // quorum is back, and old results would move addresses
@@ -42,6 +46,8 @@ void result_reporter::session_is(session_id session) {
 
 std::optional<command::address_report> result_reporter::next(address::tracking_results results, instant now) {
   if (retry_at_ && *retry_at_ <= now) retry_at_.reset();
+  if (!has(level_, feature::missing_interfaces)) // the log would drop it, and never equal the results
+    for (auto& each : results.conditions) each.lacks_interface = false;
   if (waiting_ || retry_at_ || !has_joined() || index_ < lands_at_ || results == logged_) return std::nullopt;
   for (auto& each : results.conditions) {
     const auto before = std::ranges::lower_bound(logged_.conditions, each.id, {}, &address::condition_result::id);

@@ -42,6 +42,7 @@ private:
 
   // From the state
   log_index index_{};
+  std::uint32_t level_ = 0;
   std::optional<session_id> logged_session_; // unset: this node is offline
   address::tracking_results logged_;
 

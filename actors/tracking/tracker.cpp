@@ -28,6 +28,7 @@ void tracker::configure(const std::vector<cluster::address_condition>& condition
     if (found != logged.conditions.end() && found->id == c.id) {
       added.is = found->is;
       added.cause = found->cause;
+      added.lacks_interface = found->lacks_interface;
       added.streak = found->is == verdict::falling || found->is == verdict::rising ? 1 : 0;
       added.reported_from = now;
     }
@@ -50,7 +51,7 @@ std::vector<due_check> tracker::start_checks(instant now) {
     r.started = now;
     r.due = now + t.interval;
     running_.insert(id);
-    out.push_back({id, {t.http, t.tcp, t.command, t.timeout, std::nullopt}, r.left_processes});
+    out.push_back({id, t, r.left_processes});
   }
   return out;
 }
@@ -126,6 +127,7 @@ void tracker::set_link(condition_id id, const agents::address::link_status& link
   if (r.passed_at && r.is == verdict::holds) r.passed_at = now; // the kernel reports a change at once
   note_result(r, cause.empty() ? verdict::holds : verdict::failed, now);
   r.cause = agents::sentence(cause);
+  r.lacks_interface = r.what.link && !r.what.foreign && link.state == link_state::missing;
 }
 
 void tracker::inspection_ended(const result<agents::address::survey>& found, instant now) {
@@ -167,7 +169,7 @@ address::tracking_results tracker::results(instant now) const {
     // Nothing waits for a foreign address, so only its failure is worth a log entry.
     if (r.what.foreign ? !address::has_failed(r.is) : r.is == verdict::unknown && now < r.reported_from) continue;
     const bool with_cause = !r.cause.empty() && ++causes <= address::max_causes;
-    out.conditions.push_back({id, r.is, with_cause ? r.cause : std::string{}});
+    out.conditions.push_back({id, r.is, with_cause ? r.cause : std::string{}, {}, r.lacks_interface});
   }
   return out;
 }

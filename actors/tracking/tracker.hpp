@@ -16,7 +16,7 @@ inline constexpr duration inspection_retry = std::chrono::seconds{5};
 
 struct due_check {
   address::condition_id id{};
-  config::health_check check{};
+  config::track check{};
   bool left_processes = false; // an earlier run did
 };
 
@@ -70,6 +70,7 @@ private:
     std::optional<instant> passed_at{}, failing_since{};
     std::vector<spell> spells{};
     std::size_t spells_sent = 0;
+    bool lacks_interface = false;
   };
   static void note_result(row& r, address::verdict next, instant tested_at);
   void set_link(address::condition_id id, const agents::address::link_status& link, instant now);

@@ -55,7 +55,7 @@ void run_check(tracking_actor* self, const due_check& c) {
 void on_check_exit(tracking_actor* self, const check_exited& e) {
   using stage = check_exited::stage;
   auto& state = self->state;
-  auto failed = agents::health::failure_in(e.what.check, e.how);
+  auto failed = agents::health::failure_in(agents::health::check_of(e.what.check), e.how);
   if (e.at == stage::exited && e.what.left_processes && !failed)
     return self->delayed_send(self, children_end_within, check_exited{e.what, e.how, stage::waited});
   if (e.at != stage::cleaned_up && !e.what.check.command.empty())

@@ -38,6 +38,7 @@ struct question {
   std::vector<config::virtual_ip> addresses{};
   std::vector<std::string> interfaces{};
   bool with_gates = false;
+  bool with_refusals = false;
 };
 
 struct address_status {
@@ -46,6 +47,7 @@ struct address_status {
   // Of that interface. Both are empty if it uses neither ARP nor neighbour discovery.
   std::string mac{};
   std::string own_ip{}; // one that stays on this machine; may be empty
+  std::string refusal{}; // why add() would fail on an existing interface; only for `with_refusals`
   bool operator==(const address_status&) const = default;
 };
 

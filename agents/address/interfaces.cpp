@@ -8,6 +8,7 @@
 // These depend on glibc's headers above.
 #include <linux/if.h>
 #include <linux/ip.h>
+#include <linux/ipv6.h>
 #include <linux/rtnetlink.h>
 
 namespace troupe::agents::address {
@@ -45,6 +46,23 @@ const assigned_address* displaced_by(const assigned_address& one, const assigned
     return !other.is_virtual() && other.prefix <= one.prefix && other.network_contains(one.ip);
   });
   return found == all.end() ? nullptr : &*found;
+}
+
+// `all` is in the order of Linux, which lists secondary addresses last, and never chooses one.
+bool precedes_own(const assigned_address& one, const assigned_addresses& all) {
+  if (one.ip.is_v6 || (one.flags & IFA_F_SECONDARY) != 0) return false;
+  const auto own = std::ranges::find_if(all, [&](const auto& other) {
+    return other.link_index == one.link_index && other.ip != one.ip && !other.is_virtual() &&
+           other.network_contains(one.ip);
+  });
+  return own != all.end() && &*own > &one;
+}
+
+// Linux has no IPv6 settings for an interface whose MTU is too small, or if it was booted without IPv6.
+bool takes_ipv6(const netlink::attributes& of_link) {
+  constexpr auto offset = DEVCONF_DISABLE_IPV6 * sizeof(std::int32_t);
+  const auto settings = of_link.nested(IFLA_AF_SPEC).nested(AF_INET6)[IFLA_INET6_CONF];
+  return settings.size() > offset && value_of<std::int32_t>(settings.subspan(offset)) == 0;
 }
 
 netlink::request address_request(int type, int flags, const assigned_address& one) {
@@ -102,6 +120,7 @@ link link_in(const nlmsghdr& message) {
           .has_neighbours = (header.ifi_flags & (IFF_NOARP | IFF_LOOPBACK)) == 0 && !own.empty(),
           .in_vrf =
               netlink::text_of(info[IFLA_INFO_KIND]) == "vrf" || netlink::text_of(info[IFLA_INFO_SLAVE_KIND]) == "vrf",
+          .takes_ipv6 = takes_ipv6(found),
           .hardware_type = header.ifi_type,
           .hardware_address = {own.begin(), own.end()},
           .broadcast = {broadcast.begin(), broadcast.end()}};
@@ -118,7 +137,9 @@ std::optional<assigned_address> address_in(const nlmsghdr& message) {
                           .peer = ip_address::from(found[IFA_ADDRESS].empty() ? local : found[IFA_ADDRESS]),
                           .flags = header.ifa_flags | value_of<std::uint32_t>(found[IFA_FLAGS]),
                           .metric = value_of<std::uint32_t>(found[IFA_RT_PRIORITY]),
-                          .created = value_of<ifa_cacheinfo>(found[IFA_CACHEINFO]).cstamp};
+                          .created = value_of<ifa_cacheinfo>(found[IFA_CACHEINFO]).cstamp,
+                          .valid = value_of<ifa_cacheinfo>(found[IFA_CACHEINFO]).ifa_valid,
+                          .label = std::string(netlink::text_of(found[IFA_LABEL]))};
 }
 
 or_errno<void> interfaces::ask(netlink::request what, const netlink::socket::reader& on_reply) {
@@ -205,7 +226,16 @@ or_errno<void> interfaces::write(assigned_address one, lifetime valid, int flags
   auto what = address_request(RTM_NEWADDR, flags, one);
   what.put(IFA_CACHEINFO, bytes_of(times)).put(IFA_RT_PRIORITY, bytes_of(one.metric));
   what.put(IFA_FLAGS, bytes_of(std::uint32_t{one.flags & (IFA_F_NODAD | IFA_F_NOPREFIXROUTE)}));
+  if (!one.label.empty()) what.put_text(IFA_LABEL, one.label);
   return ask(std::move(what));
+}
+
+or_errno<void> interfaces::create(assigned_address one, lifetime valid, const assigned_addresses& all) {
+  // Inside a wider network, its own route would make it the source of this machine's connections. Beside an address
+  // with the same prefix it becomes a secondary, which is never chosen.
+  one.flags = !one.ip.is_v6 && is_routed(one, one.prefix - 1, all) ? IFA_F_NOPREFIXROUTE : 0;
+  auto added = write(std::move(one), valid, NLM_F_CREATE | NLM_F_EXCL, all);
+  return added || added.error() != EEXIST ? added : or_errno<void>{};
 }
 
 or_errno<void> interfaces::erase(const assigned_address& one, const assigned_addresses& all) {
@@ -221,22 +251,41 @@ or_errno<void> interfaces::erase(const assigned_address& one, const assigned_add
   return {};
 }
 
-result<void> interfaces::add(const link& on, const ip_address& ip, std::uint32_t prefix, lifetime valid,
-                             const assigned_addresses& all) {
-  assigned_address one{.link_index = on.index, .ip = ip, .prefix = prefix, .peer = ip};
-  if (const auto* own = displaced_by(one, all))
-    return failure(fmt::format("cannot add {}/{} to {}: its route would take traffic from the interface with {}/{}. "
-                               "Correct the parameter `interface`, or use the prefix length {}",
-                               ip.text(), prefix, on.name, own->ip.text(), own->prefix, ip.bits()));
-  // Inside a wider network, its own route would make it the source of this machine's connections. Beside an address
-  // with the same prefix it becomes a secondary, which is never chosen.
-  if (!ip.is_v6 && is_routed(one, prefix - 1, all)) one.flags = IFA_F_NOPREFIXROUTE;
-  const auto added = write(one, valid, NLM_F_CREATE | NLM_F_EXCL, all);
-  if (added || added.error() == EEXIST) return {};
-  const auto action = fmt::format("add {}/{} to {}", ip.text(), prefix, on.name);
-  if (ip.is_v6 && added.error() == EACCES)
-    return failure(fmt::format("cannot {}: IPv6 is disabled. Set net.ipv6.conf.{}.disable_ipv6 = 0", action, on.name));
-  return cannot(action, added.error());
+result<void> interfaces::check_add(const link& on, const ip_address& ip, std::uint32_t prefix,
+                                   const assigned_addresses& all) {
+  const auto refuse = [&](const std::string& why) {
+    return failure(fmt::format("cannot add {}/{} to {}: {}", ip.text(), prefix, on.name, why));
+  };
+  if (const auto* own = displaced_by({.link_index = on.index, .ip = ip, .prefix = prefix}, all))
+    return refuse(fmt::format("its route would take traffic from the interface with {}/{}. Correct the parameter "
+                              "`interface`, or use the prefix length {}",
+                              own->ip.text(), own->prefix, ip.bits()));
+  if (ip.is_v6 && !on.takes_ipv6)
+    return refuse(fmt::format("IPv6 is disabled. Set net.ipv6.conf.{}.disable_ipv6 = 0", on.name));
+  return {};
+}
+
+result<void> interfaces::add(const link& on, const ip_address& ip, std::uint32_t prefix, const std::string& label,
+                             lifetime valid, const assigned_addresses& all) {
+  if (auto usable = check_add(on, ip, prefix, all); !usable) return usable;
+  const auto added = create({.link_index = on.index, .ip = ip, .prefix = prefix, .peer = ip, .label = label}, valid, all);
+  if (!added) return cannot(fmt::format("add {}/{} to {}", ip.text(), prefix, on.name), added.error());
+  return {};
+}
+
+// The removal of a primary address promotes the next one, which may be another virtual IP. So each step has a new list.
+result<void> interfaces::put_behind_own(const selector& is_ours) {
+  for (std::size_t step = 0; step <= config::max_virtual_ips; ++step) {
+    const auto all = addresses();
+    if (!all) return std::unexpected(all.error());
+    const auto found =
+        std::ranges::find_if(*all, [&](const auto& one) { return precedes_own(one, *all) && is_ours(one, *all); });
+    if (found == all->end()) break;
+    const auto valid = found->is_permanent() ? lifetime{} : std::chrono::seconds{std::max(found->valid, 1U)};
+    const auto done = erase(*found, *all).and_then([&] { return create(*found, valid, *all); });
+    if (!done) return cannot("add " + found->ip.text() + " again", done.error());
+  }
+  return {};
 }
 
 result<void> interfaces::remove(const ip_address& ip, const selector& is_ours) {

@@ -156,6 +156,7 @@ private:
   }
 
   void notify_watchers() {
+    machine_.keep_own_source();
     std::erase_if(watchers_, [](const auto& watcher) { return !watcher(); });
     if (watchers_.empty()) watch_.reset();
   }

@@ -105,6 +105,7 @@ result<void> machine::limit_lifetimes(const gate_map& before, const std::vector<
   }
   auto done = interfaces_.set_lifetimes(limited, entries_of(places));
   if (done && extend) lifetimes_cover_ = end;
+  if (firewall_.installed() != before) keep_own_source(); // an adopted address may be the first
   return done;
 }
 
@@ -143,12 +144,20 @@ result<void> machine::add(const config::virtual_ip& address) {
   if (auto usable = check_link(address, *on); !usable) return usable;
   const auto valid = firewall_.installed().contains(*ip) ? lifetime(gated_lifetime()) : std::nullopt;
   if (is_on(*on, *ip, *all)) return interfaces_.set_lifetimes({{*ip, valid}}, entries_of({address}));
-  return interfaces_.add(**on, *ip, address.prefix, valid, *all);
+  return interfaces_.add(**on, *ip, address.prefix, address.label, valid, *all);
 }
 
 result<void> machine::remove(const config::virtual_ip& address) {
   return ip_address::parse(address.ip).and_then([&](const ip_address& ip) {
     return interfaces_.remove(ip, entries_of({address}));
+  });
+}
+
+// If the address cannot be added again, the holder finds it missing.
+void machine::keep_own_source() {
+  if (!firewall_.is_open() || firewall_.installed().empty()) return;
+  (void)interfaces_.put_behind_own([this](const assigned_address& one, const assigned_addresses&) {
+    return one.is_leased() && firewall_.installed().contains(one.ip);
   });
 }
 
@@ -175,6 +184,11 @@ result<survey> machine::inspect(const question& what) {
     const auto on = link_for(address, *ip, *all);
     if (!on) return std::unexpected(on.error());
     auto& found = out.addresses.emplace_back(address_status{is_on(*on, *ip, *all), status_of(*on, address.interface)});
+    if (what.with_refusals && *on && !found.present) {
+      const auto usable =
+          check_link(address, *on).and_then([&] { return interfaces::check_add(**on, *ip, address.prefix, *all); });
+      if (!usable) found.refusal = usable.error().text;
+    }
     if (!*on || !(*on)->has_neighbours) continue;
     found.mac = mac_text((*on)->hardware_address);
     found.own_ip = own_ip_on(**on, *ip, *all);

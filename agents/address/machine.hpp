@@ -27,6 +27,8 @@ public:
   result<void> remove(const config::virtual_ip& address);
   void announce(const config::virtual_ip& address);
   result<survey> inspect(const question& what);
+  // Call it after each change of the interfaces: the machine's own address may have come after a virtual IP.
+  void keep_own_source();
 
   firewall& filter() { return firewall_; }
   interfaces& links() { return interfaces_; }

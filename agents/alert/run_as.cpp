@@ -16,7 +16,7 @@ namespace troupe::agents::alert {
 
 namespace run_as_detail {
 
-constexpr std::string_view option = "--run-as-user";
+constexpr std::string_view option = "--run-as-user", script_option = "--run-script-as-user";
 constexpr int cannot_execute = 126;
 constexpr const char* viewers_group = "troupe";
 
@@ -74,7 +74,8 @@ std::string effective_name(const char* configured) {
 } // namespace run_as_detail
 
 command as_user(const std::string& user, command run) {
-  run.arguments.insert(run.arguments.begin(), {"/proc/self/exe", std::string(run_as_detail::option), user});
+  const auto option = run.may_be_plain_script ? run_as_detail::script_option : run_as_detail::option;
+  run.arguments.insert(run.arguments.begin(), {"/proc/self/exe", std::string(option), user});
   std::map<std::string, std::string> passed;
   for (const auto& [name, value] : run.environment) passed[std::string(variable_prefix) + name] = value;
   run.environment = std::move(passed);
@@ -83,7 +84,7 @@ command as_user(const std::string& user, command run) {
 
 void run_as_user_if_requested(int argc, char** argv) {
   using namespace run_as_detail;
-  if (argc < 4 || argv[1] != option) return;
+  if (argc < 4 || (argv[1] != option && argv[1] != script_option)) return;
   const std::string name = effective_name(argv[2]);
   const passwd* user = ::getpwnam(name.c_str());
   if (user == nullptr)
@@ -93,7 +94,7 @@ void run_as_user_if_requested(int argc, char** argv) {
     give_up("cannot switch to user " + name + ": " + std::strerror(errno));
   std::vector<char*> pointers(environment.size() + 1);
   for (std::size_t i = 0; i < environment.size(); ++i) pointers[i] = environment[i].data();
-  ::execve(argv[3], argv + 3, pointers.data());
+  (argv[1] == script_option ? ::execvpe : ::execve)(argv[3], argv + 3, pointers.data());
   give_up("user " + name + " cannot run " + argv[3] + ": " + std::strerror(errno));
 }
 

@@ -1,5 +1,6 @@
 #include "agents/health/check.hpp"
 
+#include "agents/alert/run_as.hpp"
 #include "agents/text.hpp"
 #include "messages/config/virtual_ip.hpp"
 
@@ -76,6 +77,17 @@ command program_for(const config::health_check& check, const local_node& node,
   out.environment = agent_environment;
   out.output_is_prose = true;
   return out;
+}
+
+config::health_check check_of(const config::track& track) {
+  return {track.http, track.tcp, track.command, track.timeout, std::nullopt};
+}
+
+command program_for(const config::track& track, const local_node& node,
+                    const std::map<std::string, std::string>& environment) {
+  auto out = program_for(check_of(track), node, environment);
+  out.may_be_plain_script = true;
+  return track.user.empty() ? out : alert::as_user(track.user, std::move(out));
 }
 
 std::optional<check_failure> failure_in(const config::health_check& check, const outcome& how) {

@@ -19,6 +19,11 @@ struct local_node {
 command program_for(const config::health_check& check, const local_node& node,
                     const std::map<std::string, std::string>& agent_environment);
 
+// The test of a track that is not an interface.
+[[nodiscard]] config::health_check check_of(const config::track& track);
+command program_for(const config::track& track, const local_node& node,
+                    const std::map<std::string, std::string>& environment);
+
 struct check_failure {
   bool timed_out = false;
   bool can_retry = true; // false: the program is missing or cannot be killed

@@ -65,18 +65,6 @@ std::expected<std::vector<std::string>, parameter_fault> split_words(std::string
   return words;
 }
 
-std::expected<std::vector<std::string>, parameter_fault> read_arguments(std::string_view line) {
-  auto words = split_words(line);
-  if (!words) return words;
-  if (words->empty() || words->front().empty())
-    return fault("command", "the command is empty", "write the program and its arguments");
-  const auto& first = words->front();
-  if (const auto name = first.substr(0, first.find('=')); name != first && is_variable_name(name))
-    return fault("command", "the command begins with the variable " + name + ", but runs without a shell",
-                 "use the option --env, or the parameter env_" + name);
-  return words;
-}
-
 // 0 if the text is not a valid limit.
 std::uint32_t open_files_in(std::string_view text) {
   constexpr std::uint32_t least = 16, most = 1'000'000'000; // Linux allows little more
@@ -85,6 +73,19 @@ std::uint32_t open_files_in(std::string_view text) {
 }
 
 } // namespace settings_detail
+
+std::expected<std::vector<std::string>, parameter_fault> read_arguments(std::string_view line) {
+  using namespace settings_detail;
+  auto words = split_words(line);
+  if (!words) return words;
+  if (words->empty() || words->front().empty())
+    return fault("command", "the command is empty", "write the program and its arguments");
+  const auto& first = words->front();
+  if (const auto name = first.substr(0, first.find('=')); name != first && is_variable_name(name))
+    return fault("command", "the command begins with the variable " + name + ", but runs without a shell",
+                 "put /usr/bin/env before it. A resource also has the option --env, and the parameter env_" + name);
+  return words;
+}
 
 std::optional<parameter_fault> check_shared_parameter(const std::string& name, const std::string& value) {
   using namespace settings_detail;

@@ -21,6 +21,9 @@ struct parameter_fault {
   std::string parameter, what, fix;
 };
 
+// Splits a command line as a POSIX shell does, and refuses what needs a shell. For every option that takes a command.
+std::expected<std::vector<std::string>, parameter_fault> read_arguments(std::string_view line);
+
 // For the parameters that programs and containers have in common: env_NAME and open_files. Any other one passes.
 std::optional<parameter_fault> check_shared_parameter(const std::string& name, const std::string& value);
 

@@ -120,7 +120,7 @@ void close_all_but(int one, int other) {
   if (ready) {
     default_signals();
     take_limit(how.open_files);
-    ::execve(child.arguments[0], child.arguments, child.environment);
+    (how.may_be_plain_script ? ::execvpe : ::execve)(child.arguments[0], child.arguments, child.environment);
   }
   report_failure(child, child_step::execute);
 }

@@ -26,6 +26,7 @@ struct birth {
   const char* oom_score = nullptr; // for its oom_score_adj; nullptr: has ours
   std::uint64_t open_files = 0;    // its soft RLIMIT_NOFILE; 0: has ours
   std::uint32_t umask = 022;
+  bool may_be_plain_script = false; // see command
 };
 
 struct child {

@@ -1,6 +1,7 @@
 #include "conf/cluster/required_level.hpp"
 
 #include "conf/table/key_table.hpp"
+#include "messages/config/virtual_ip.hpp"
 
 namespace troupe::conf {
 
@@ -43,6 +44,13 @@ struct search {
           highest = {level_for(feature::unit_timeouts),
                      (key_path{"resource", r.name.text} / std::string(name_of(a)) / "timeout").text()};
   }
+
+  // Other agents may have a parameter of this name at any level.
+  void in_labels() {
+    for (const auto& r : c.resources)
+      if (raises(feature::address_options) && config::has_label(r))
+        highest = {level_for(feature::address_options), (key_path{"resource", r.name.text} / "params" / "label").text()};
+  }
 };
 
 } // namespace level_detail
@@ -51,6 +59,7 @@ level_requirement required_level(const config::cluster& c) {
   level_detail::search found{c};
   for (const auto& section : key_table()) found.in_section(section);
   found.in_unit_timeouts();
+  found.in_labels();
   return found.highest;
 }
 

@@ -34,6 +34,9 @@ row<config::resource> hook_key() {
           },
           list_of(typed<node_name>(name_of_node()), 0, config::max_nodes), "The nodes that run the hook.")
           .if_unset("all nodes"),
+      key("ignore-exit-code", &hook::ignore_exit_code, boolean(),
+          "If true, the hook fails only if it times out or cannot be run, which includes the exit codes 126 and 127.")
+          .since(feature::address_options),
   };
   return key_group("hook", &config::resource::hooks, config::max_hooks,
                    "Programs that a node runs when a `troupe:address` changes its state there. A change restarts "

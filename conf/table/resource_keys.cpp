@@ -325,6 +325,10 @@ section_spec resource_section() {
       key("ignore-arp", &resource::ignore_arp, boolean(),
           "With `pair-failover`: take the address over even if ARP is answered for it, as a cloud does for a dead "
           "machine. A firewall between the nodes then lets both serve it."),
+      key("failback-delay", &resource::failback_delay, time_span(0s, 24h),
+          "A healthy address moves to a node with a better score only after that node has been online for this long, "
+          "and no track or link has changed on either node.")
+          .since(feature::address_options),
   };
   return with_numbered_clones(with_default_monitors(
       section_by_name("resource", &config::cluster::resources, config::max_resources, name_of_resource(),

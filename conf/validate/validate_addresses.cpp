@@ -74,8 +74,17 @@ void check_ip(subject& s, const key_path& at, const config::resource& r, ip_owne
     s.error(at / "ip", address->ip + " is already an address of " + other->second, "choose a free address");
 }
 
+void check_label(subject& s, const key_path& at, const config::resource& r) {
+  const auto& label = r.params.at("label");
+  if (label.empty() || label.size() > config::max_interface_name ||
+      std::ranges::any_of(label, [](unsigned char c) { return c <= ' '; }))
+    s.error(at, "invalid label", "write 1 to 15 characters without spaces, such as \"eth0:1\"");
+  else if (const auto address = config::virtual_ip_of(r); address && address->is_v6())
+    s.error(at, "Linux has no labels for IPv6 addresses", "remove it");
+}
+
 void check_parameters(subject& s, const key_path& at, const config::resource& r, ip_owners& owners) {
-  const std::vector<std::string> known{"ip", "interface"};
+  const std::vector<std::string> known{"ip", "interface", "label"};
   for (const auto& [name, text] : r.params) {
     if (std::ranges::count(known, name) == 0)
       s.error(at / name, "troupe:address has no such parameter", suggestion(name, known, "its parameters"));
@@ -83,6 +92,8 @@ void check_parameters(subject& s, const key_path& at, const config::resource& r,
       s.error(at / name, "cannot be a secret", "write the value itself");
     else if (name == "ip")
       check_ip(s, at, r, owners);
+    else if (name == "label")
+      check_label(s, at / name, r);
     else
       check_interface(s, at / name, text);
   }
@@ -118,6 +129,8 @@ void check_tracks(subject& s, const key_path& at, const std::vector<config::trac
               R"(write one table for each, as in track = [{ tcp = "127.0.0.1:80" }, { interface = "eth1" }])");
     check_test_target(s, key, {t.http, t.tcp, t.command, t.timeout, {}});
     if (!t.interface.empty()) check_interface(s, key / "interface", t.interface);
+    check_user_name(s, key / "user", t.user);
+    if (!t.user.empty() && t.command.empty()) s.error(key / "user", "applies only to `command`", "remove it");
     if (t.required && t.weight != 0)
       s.error(key / "required", "a track with a weight only changes the score", "remove `required` or `weight`");
     for (const auto& node : t.nodes)
@@ -139,6 +152,8 @@ void check_addresses(subject& s) {
     if (!config::is_address(r)) {
       if (!r.tracks.empty())
         s.error(at / "track", "only the agent troupe:address supports it", "use `check` to test this resource");
+      if (r.failback_delay != duration{})
+        s.error(at / "failback-delay", "only the agent troupe:address supports it", "remove it, or use `stickiness`");
       continue;
     }
     if (++count == config::max_virtual_ips + 1)

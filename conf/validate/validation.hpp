@@ -74,6 +74,6 @@ void check_colocation(subject& s); // contradictions
 void check_fencing(subject& s);
 void check_storage(subject& s); // part of it
 void check_alerts(subject& s);
-void check_user_name(subject& s, const key_path& at, const std::string& user); // of an alert or a hook
+void check_user_name(subject& s, const key_path& at, const std::string& user); // of an alert, hook or track
 
 } // namespace troupe::conf::validation

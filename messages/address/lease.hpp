@@ -137,6 +137,9 @@ struct pair_claims {
   bool has_log = false;             // the sender has joined, knows a leader, and its track results are in the log
   std::uint32_t stand_ins = 0;      // how often this daemon has begun to stand in
   std::vector<address_id> served{}; // sorted
+  // These two are for feature::senior_holders.
+  duration stood_in_at{};       // by the clock of `number`: its first stand-in since the pair was together; 0: none
+  bool keeps_contested = false; // the receiver must yield what both serve
   bool operator==(const pair_claims&) const = default;
 };
 using lease_message = std::variant<lease_request, lease_answer, pair_claims>;

@@ -50,6 +50,8 @@ struct condition_result {
   std::string cause{}; // of a failed condition, for people; may be empty
   // Those that the log does not have yet. The record keeps the last that it got (feature::outage_ranges).
   std::vector<failed_spell> spells{};
+  bool lacks_interface = false; // of a link: the address cannot be added (feature::missing_interfaces)
+  stamp since{};                // only in the record: when it last began or ceased to fail (feature::address_options)
   bool operator==(const condition_result&) const = default;
 };
 

@@ -154,6 +154,17 @@ struct denied {
   bool operator==(const denied&) const = default;
 };
 
+// What an act may rely on [K5]. Nothing that churns: no attributes, monitor results, clocks.
+struct relies_on {
+  enum class what : std::uint8_t { assignment, cell, session, standby };
+  what kind{};
+  resource_name resource{}; // assignment, cell
+  std::uint32_t ordinal = 0; // cell
+  node_name node{};         // cell, session, standby
+  log_index version{};      // 0: there was no such record
+  bool operator==(const relies_on&) const = default;
+};
+
 // --- what should run where ---
 struct placement {
   node_name node{};
@@ -165,6 +176,8 @@ struct assignment {
   resource_name resource{};
   std::vector<placement> places{};     // sorted; empty: nowhere
   std::optional<outages::cause> why{}; // an instance loses its place or role (feature::outage_ranges)
+  // Of an address in a pair: refused if its assignment is newer than this version (feature::senior_holders).
+  std::optional<relies_on> replaces{};
   bool operator==(const assignment&) const = default;
 };
 struct assigned {
@@ -179,17 +192,6 @@ struct cell {
   std::uint32_t ordinal = 0;
   node_name node{};
   auto operator<=>(const cell&) const = default;
-};
-
-// What an act may rely on [K5]. Nothing that churns: no attributes, monitor results, clocks.
-struct relies_on {
-  enum class what : std::uint8_t { assignment, cell, session, standby };
-  what kind{};
-  resource_name resource{}; // assignment, cell
-  std::uint32_t ordinal = 0; // cell
-  node_name node{};         // cell, session, standby
-  log_index version{};      // 0: there was no such record
-  bool operator==(const relies_on&) const = default;
 };
 
 // Of a start that an operator requested with `troupe debug-start`. The node keeps its output.

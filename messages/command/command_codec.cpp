@@ -358,7 +358,7 @@ void drop_newer_fields(body& what, std::uint32_t level) {
   if (auto* c = std::get_if<quorum_regained>(&what)) c->was_away = false;
   if (auto* c = std::get_if<act>(&what)) c->why.reset();
   if (auto* c = std::get_if<assigned>(&what))
-    for (auto& each : c->items) each.why.reset();
+    for (auto& each : c->items) each.why.reset(), each.replaces.reset();
   if (auto* c = std::get_if<report>(&what)) {
     c->confirms = {};
     c->last_contact = {};
@@ -367,7 +367,7 @@ void drop_newer_fields(body& what, std::uint32_t level) {
   }
   auto* told = std::get_if<address_report>(&what);
   if (auto* c = told != nullptr ? std::get_if<address::tracking_results>(&told->what) : nullptr)
-    for (auto& each : c->conditions) each.spells.clear();
+    for (auto& each : c->conditions) each.spells.clear(), each.lacks_interface = false;
   if (auto* c = told != nullptr ? std::get_if<address::addresses_served>(&told->what) : nullptr)
     for (auto& each : c->addresses) each.gaps.clear();
 }

@@ -185,6 +185,7 @@ struct track {
   std::int32_t weight = 0; // 0: a failure is avoided; above 0: score while it holds; below 0: while it fails
   bool required = false;   // the address does not run where the condition fails, even if it then runs nowhere
   std::vector<node_name> nodes{}; // sorted: those that test it; empty: all
+  std::string user{};             // of the command; empty: the daemon's user
   bool operator==(const track&) const = default;
 };
 
@@ -199,6 +200,7 @@ struct hook {
   std::uint32_t retries = 0;
   std::string user{};             // empty: the daemon's user
   std::vector<node_name> nodes{}; // sorted: those that run it; empty: all
+  bool ignore_exit_code = false;
   bool operator==(const hook&) const = default;
 };
 
@@ -245,6 +247,7 @@ struct resource {
   bool pair_failover = false; // either node of a pair may serve it without quorum
   bool ignore_arp = false;    // an answer to ARP does not show that the peer serves it
   std::vector<hook> hooks{};
+  duration failback_delay{};
   bool operator==(const resource&) const = default;
 };
 

@@ -3,6 +3,7 @@
 #include "messages/binding/binding.hpp"
 #include "messages/config/config_wire.hpp"
 #include "messages/config/secret_reference.hpp"
+#include "messages/config/virtual_ip.hpp"
 #include "messages/migrate/level_8.hpp"
 #include "messages/wire_format.hpp"
 
@@ -101,7 +102,11 @@ bool can_encode(const cluster& c, std::uint32_t level) {
   auto fits = [&](const resource& r) {
     const bool by_position = r.promotable && r.promotable->by_position;
     const bool unit_limit = uses_unit_limit(r, action::start) || uses_unit_limit(r, action::stop);
-    return (!by_position || has(level, feature::positions)) && (!unit_limit || has(level, feature::unit_timeouts));
+    const bool address_option = r.failback_delay != duration{} || has_label(r) ||
+                                std::ranges::any_of(r.tracks, [](const track& t) { return !t.user.empty(); }) ||
+                                std::ranges::any_of(r.hooks, &hook::ignore_exit_code);
+    return (!by_position || has(level, feature::positions)) && (!unit_limit || has(level, feature::unit_timeouts)) &&
+           (!address_option || has(level, feature::address_options));
   };
   return std::ranges::all_of(c.resources, fits) &&
          (!c.access.contains(right::values) || has(level, feature::value_access));

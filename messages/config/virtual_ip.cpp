@@ -19,6 +19,10 @@ bool is_address(const resource& r) {
   return r.agent.standard == builtin_standard && r.agent == address_agent();
 }
 
+bool has_label(const resource& r) {
+  return is_address(r) && r.params.contains("label");
+}
+
 // Then the address can move only after the instances on all nodes have stopped, a lost one included.
 static bool has_service_after_address(const model& m) {
   const auto begins_with_address = [](const subject& s) {
@@ -116,11 +120,12 @@ result<virtual_ip> virtual_ip_of(const resource& r) {
   const auto ip = r.params.find("ip");
   if (ip == r.params.end()) return failure("the parameter `ip` is missing. Set it like ip = \"10.0.0.200/24\"");
   auto out = parse_virtual_ip(ip->second);
-  const auto interface = r.params.find("interface");
-  if (!out || interface == r.params.end()) return out;
-  if (interface->second.size() > max_interface_name)
-    return failure(fmt::format("the name of an interface has at most {} characters", max_interface_name));
-  out->interface = interface->second;
+  if (!out) return out;
+  if (const auto interface = r.params.find("interface"); interface != r.params.end())
+    out->interface = interface->second;
+  if (const auto label = r.params.find("label"); label != r.params.end()) out->label = label->second;
+  if (std::max(out->interface.size(), out->label.size()) > max_interface_name)
+    return failure(fmt::format("the name of an interface or a label has at most {} characters", max_interface_name));
   return out;
 }
 

@@ -16,12 +16,14 @@ struct virtual_ip {
   std::string ip;           // as inet_ntop writes it, so that equal addresses have equal texts
   std::uint32_t prefix = 0; // length in bits
   std::string interface{};  // empty: the one that has an address of the same network
+  std::string label{};      // of an IPv4 address, such as eth0:1
   [[nodiscard]] bool is_v6() const { return ip.find(':') != std::string::npos; }
   auto operator<=>(const virtual_ip&) const = default;
 };
 
 [[nodiscard]] agent_ref address_agent();
 [[nodiscard]] bool is_address(const resource& r);
+[[nodiscard]] bool has_label(const resource& r); // it is an address with that parameter
 
 // There is an address, and no other resource waits for a proof when a node is lost: each is a clone with an independent
 // instance on every node.
@@ -38,7 +40,7 @@ struct virtual_ip {
 [[nodiscard]] result<virtual_ip> parse_virtual_ip(std::string_view text);
 // A parameter value for comparison between agents: an IP address loses its prefix length and gets one spelling.
 [[nodiscard]] std::string comparable_value(const std::string& value);
-// From the parameters `ip` and `interface`.
+// From the parameters `ip`, `interface` and `label`.
 [[nodiscard]] result<virtual_ip> virtual_ip_of(const resource& r);
 [[nodiscard]] std::string to_text(const virtual_ip& address); // "10.0.0.200/24"
 

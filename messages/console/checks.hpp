@@ -46,7 +46,7 @@ enum class check_kind : std::uint8_t {
   probe,
   start,
   interface, // of an address
-  command,   // the resource's key `drill`
+  command,   // the resource's key `drill`, or a track
   monitor,   // of check_task::stability
 };
 inline const char* check_name(check_kind kind) {

@@ -15,6 +15,7 @@ struct VirtualIp {
   ip @0 :Text $max(45);
   prefix @1 :UInt32 $max(128);
   interface @2 :Text $max(15);
+  label @3 :Text $max(15);
 }
 
 struct HeldAddress {
@@ -120,6 +121,8 @@ struct PairClaims {
   hasLog @2 :Bool;
   standIns @3 :UInt32;
   served @4 :List(UInt32) $maxItems(256);
+  stoodInAt @5 :Int64;
+  keepsContested @6 :Bool;
 }
 
 struct LeaseMessage {

@@ -26,6 +26,8 @@ struct ConditionResult {
   is @1 :Verdict;
   cause @2 :Text $max(512);
   spells @3 :List(FailedSpell) $maxItems(8);
+  lacksInterface @4 :Bool;
+  since @5 :Int64;
 }
 
 struct Neighbourhood {

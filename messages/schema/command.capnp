@@ -281,6 +281,7 @@ struct Assignment $dense {
   resource @0 :Text $max(Config.maxName);
   places @1 :List(Placement) $maxItems(.maxPlaces);
   why @2 :Outage.Cause $sparse;
+  replaces @3 :ReliesOn $sparse;
 }
 
 struct ReliesOn $dense {

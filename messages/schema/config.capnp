@@ -157,6 +157,7 @@ struct Track {
   weight @8 :Int32 $min(.minScore) $max(.maxScore);
   required @9 :Bool;
   nodes @10 :List(Text) $max(.maxName) $maxItems(.maxNodes);
+  user @11 :Text $max(.maxUserOrGroup);
 }
 enum HookState { active @0; backup @1; fault @2; stopped @3; }
 struct Hook {
@@ -166,6 +167,7 @@ struct Hook {
   retries @3 :UInt32 $max(100);
   user @4 :Text $max(.maxUserOrGroup);
   nodes @5 :List(Text) $max(.maxName) $maxItems(.maxNodes);
+  ignoreExitCode @6 :Bool;
 }
 struct DrillTest {
   command @0 :List(Text) $max(.maxText) $maxItems(.maxCheckArguments);
@@ -206,6 +208,7 @@ struct Resource {
   pairFailover @33 :Bool;
   ignoreArp @34 :Bool;
   hooks @35 :List(Hook) $maxItems(16);
+  failbackDelay @36 :Int64 $min(0);
 }
 
 struct Group {

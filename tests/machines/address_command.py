@@ -45,7 +45,7 @@ def test_an_address_is_added_listed_drilled_and_removed(c):
 def test_options_become_tracks(c):
     c["n1"].order("address", "add", "vip", IP, "--stopped", "--interface", "eth0", "--check", "http://127.0.0.1/alive",
                   "--check", "127.0.0.1:443", "--check-command", '/usr/bin/test -n "a b"', "--track-interface", "lo",
-                  "--interval", "5s", "--check-timeout", "2s", "--fall", "3", "--rise", "4",
+                  "--interval", "5", "--check-timeout", "2s", "--fall", "3", "--rise", "4",
                   "--set", "track[3].weight=10")
     common = {"interval": "5s", "timeout": "2s", "fall": 3, "rise": 4}
     assert configured(c)["resource"]["vip"] == {
@@ -66,5 +66,8 @@ def test_a_wrong_address_changes_nothing(c):
         assert answer.status == 1 and key in [each["key"] for each in answer.json["diagnostics"]], answer
     for args in (["add", "vip"], ["add", "vip", IP, "--fall", "3"], ["remove"]):
         assert n1.troupe("address", *args).status == 2, args
+    for args in (["--check-command", "/bin/a && /bin/b"], ["--hook", "active=/bin/a > /tmp/b"]):
+        answer = n1.troupe("address", "add", "vip", IP, *args)
+        assert answer.status == 2 and "runs without a shell" in answer.err, answer
     assert n1.troupe("address", "remove", "vip", "--json").json["kind"] == "unknown-resource"
     assert configured(c) == before

@@ -1,10 +1,11 @@
 """Addresses in a service network of their own (eth1), and in a pair."""
+import json
 import signal
 import subprocess
 
 import pytest
 
-from addresses import VIP4, run
+from addresses import VIP4, output_of, run
 from lab import address_client
 from lab.address_observer import IPV4, Observer
 
@@ -132,3 +133,36 @@ def test_a_pair_serves_while_the_only_voter_is_shut_down(make_lab):
         c.wait("no-quorum would have stopped it", lambda: (c["n2"].says()["unled_ms"] or 0) > 6000)
         wire.expect_no_gap(first)
         assert address_client.holders(c, IPV4) == ["n2"]
+
+
+def test_a_late_interface_is_no_failure(c):
+    c["n1"].order("address", "add", "vip", f"{FRONT}/24", "--prefer", "n1", "--interface", "late0")
+    c.wait("status names the interface", lambda: "interface late0 does not exist" in c["n1"].troupe("status").out)
+    for name in ("n2", "n1", "n3"):
+        run(c[name], "sh", "-ec", "ip link set eth1 down; ip link set eth1 name late0; ip link set late0 up")
+        await_holder(c, "n2" if name == "n2" else "n1")
+    await_ok(c)
+    assert "failed to start" not in c["n1"].order("history").out
+
+
+@pytest.mark.parametrize("own", ["10.77.0.1/24", pytest.param("10.77.0.1/16", marks=pytest.mark.slow)])
+def test_the_address_is_not_the_source_after_the_node_has_lost_its_own(c, own):
+    def source():
+        return json.loads(output_of(c["n1"], "ip", "-json", "route", "get", "10.77.0.100"))[0]["prefsrc"]
+
+    serve(c, "--interface", "eth1", "--set", "params.label=eth1:v")
+    run(c["n1"], "sh", "-ec", "echo 1 >/proc/sys/net/ipv4/conf/eth1/promote_secondaries; "
+                              "ip address del 10.77.0.1/24 dev eth1")
+    assert source() == FRONT
+    run(c["n1"], "ip", "address", "add", own, "dev", "eth1")
+    c.wait("the node's own address is the source", lambda: source() == "10.77.0.1")
+    c.wait("the address is back", lambda: FRONT in output_of(c["n1"], "ip", "address", "show", "label", "eth1:v"))
+    assert c["n1"].says()["cluster"]["failures"] == []
+
+
+def test_drill_finds_an_interface_that_cannot_take_the_address(c):
+    run(c["n3"], "sh", "-ec", "echo 1 >/proc/sys/net/ipv6/conf/eth1/disable_ipv6")
+    c["n1"].order("address", "add", "vip", "fd77::200/64", "--interface", "eth1", "--stopped")
+    checks = c["n1"].troupe("drill", "vip", "--json").json["checks"]
+    refused = [each for each in checks if "IPv6 is disabled" in each["detail"]]
+    assert [(each["node"], each["result"]) for each in refused] == [("n3", "failed")]

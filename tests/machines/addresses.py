@@ -64,6 +64,10 @@ def run(node, *command):
                           timeout=DEADLINE).stdout
 
 
+def output_of(node, *command):
+    return subprocess.run([*inside(node), *command], check=True, timeout=DEADLINE, capture_output=True, text=True).stdout
+
+
 def await_health(c):
     c.settled()
     c.wait("every node reports ok", lambda: all(node.says()["health"] == "ok" for node in c))

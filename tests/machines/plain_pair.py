@@ -166,15 +166,15 @@ def test_a_failover_completes_while_only_tcp_is_blocked(form):
 
 
 @pytest.mark.slow
-def test_the_first_node_by_name_remains_after_a_total_split(form):
+def test_the_node_that_has_served_throughout_remains_after_a_total_split(form):
     pair = form()
     pair.move_to(pair.c["n2"])
     address_client.partition(pair.c, "n1")
     first = pair.wire.next_round()
     pair.c.wait("both nodes serve", lambda: pair.wire.answering(first) == {"n1", "n2"})
     address_client.heal(pair.c)
-    pair.await_log(pair.c["n1"])
-    assert address_client.holders(pair.c, IPV4) == ["n1"]
+    pair.await_log(pair.c["n2"])
+    assert address_client.holders(pair.c, IPV4) == ["n2"]
 
 
 @pytest.mark.slow

@@ -3,6 +3,7 @@
 #include "conf/cluster/defaults.hpp"
 #include "messages/types/utf8.hpp"
 #include "tools/keepalived/hooks.hpp"
+#include "tools/keepalived/idle_settings.hpp"
 #include "tools/keepalived/pairs.hpp"
 #include "tools/keepalived/preferences.hpp"
 #include "tools/keepalived/script_effects.hpp"
@@ -72,6 +73,8 @@ config::virtual_ip agreed_value(const shared_address& shared, const service& s, 
     if (a->value.prefix != out.prefix)
       found.add(note_kind::differs, a->at, out.ip, fmt::format("the prefix lengths differ. /{} is used", out.prefix));
     if (a->value.interface != first.value.interface) out.interface.clear();
+    if (a->value.label != out.label)
+      found.add(note_kind::differs, a->at, out.ip, "the labels differ. That of " + to_text(first.at) + " is used");
   }
   if (out.interface.empty())
     found.add(note_kind::remark, first.at, out.ip,
@@ -87,6 +90,7 @@ config::resource resource_of(const std::string& name, const config::virtual_ip& 
   out.agent = config::address_agent();
   out.params["ip"] = config::to_text(ip);
   if (!ip.interface.empty()) out.params["interface"] = ip.interface;
+  if (!ip.label.empty()) out.params["label"] = ip.label;
   out.start_timeout = out.stop_timeout = out.promote_timeout = out.demote_timeout = conf::operation_timeout(out.agent);
   out.accepts = conf::accepted_proofs(c.fencing);
   return out;
@@ -109,8 +113,8 @@ struct site {
   bool is_pair = false;
 };
 
-// The scores of a group's members add up. Only the first member has the tracks, the stickiness and the hooks, so they
-// count once.
+// The scores of a group's members add up. Only the first member has the tracks, the stickiness, the delay and the hooks,
+// so they count once.
 void add_service(const service& s, const site& whole, names& known, config::cluster& out, notes& found) {
   const auto addresses = addresses_of(s, found);
   const auto& first = s.candidates.front().first();
@@ -130,7 +134,9 @@ void add_service(const service& s, const site& whole, names& known, config::clus
     if (group.members.empty()) {
       r.hooks = hooks_of(s, whole.files, found);
       r.tracks = tracks_of(s, found);
-      r.stickiness = stickiness_of(s, std::ranges::any_of(r.tracks, [](auto& t) { return t.weight != 0; }), found);
+      const bool weighted = std::ranges::any_of(r.tracks, [](auto& t) { return t.weight != 0; });
+      r.stickiness = stickiness_of(s, weighted, found);
+      r.failback_delay = failback_delay_of(s, weighted, found);
     }
     group.members.push_back(r.name);
     out.resources.push_back(std::move(r));
@@ -140,10 +146,13 @@ void add_service(const service& s, const site& whole, names& known, config::clus
 }
 
 // It is an error if the node has no address at all.
-void report_missing_addresses(const node_file& file, const settings& node, notes& found) {
+void report_missing_addresses(const node_file& file, const settings& node, bool balances_load, notes& found) {
   if (node.instances.empty() && node.without_address.empty())
     found.add(note_kind::error, {file.path, 0}, "",
-              "no vrrp_instance with an address. Give the node's keepalived.conf, with the files that it includes");
+              balances_load ? "it has a virtual_server, but no vrrp_instance. Troupe does not balance load, so keep "
+                              "Keepalived for IPVS. To add a virtual IP beside it, run `troupe address add`"
+                            : "no vrrp_instance with an address. Give the node's keepalived.conf, with the files that "
+                              "it includes");
   const auto kind = node.instances.empty() ? note_kind::error : note_kind::differs;
   const bool groups_notify = std::ranges::any_of(node.groups, [](const auto& g) { return !g.notifies.empty(); });
   for (const auto& each : node.without_address)
@@ -169,9 +178,11 @@ conversion convert(const std::vector<node_file>& nodes, const file_access& files
   for (const auto& n : nodes) {
     const auto lines = preprocess(n, ids, files, out.found);
     if (out.found.failed()) return out;
-    all.push_back(read_settings(n.node, parse(lines, out.found), out.found));
+    auto file = parse(lines, out.found);
+    remove_idle_settings(file, out.found);
+    all.push_back(read_settings(n.node, file, out.found));
     if (out.found.failed()) return out;
-    converting::report_missing_addresses(n, all.back(), out.found);
+    converting::report_missing_addresses(n, all.back(), has_virtual_servers(file), out.found);
     report_untracked(all.back(), out.found);
     report_script_effects(n, all.back(), files, out.found);
   }

@@ -113,10 +113,11 @@ TEST_CASE("a script keeps Keepalived's defaults and its way to run a command") {
   CHECK(track_of(R"(script "killall -0 haproxy")").command == texts{"/usr/bin/env", "killall", "-0", "haproxy"});
   CHECK(track_of(R"(script "</dev/tcp/::1/80")").tcp == "[::1]:80");
   CHECK(track_of(R"(script "< /run/ok")").command == texts{"/bin/sh", "-c", "< /run/ok"});
-  CHECK(track_of("script /bin/x\nuser u g").command == texts{"/sbin/runuser", "-u", "u", "-g", "g", "--", "/bin/x"});
-  CHECK(named(of(with_script("script /bin/x") + "global_defs { script_user u }"), "vip").tracks.at(0).command ==
-        texts{"/sbin/runuser", "-u", "u", "--", "/bin/x"});
-  CHECK(differences(of(with_script("script /bin/x -q"))) == texts{"a:2 script", "b:2 script"});
+  CHECK(track_of("script /bin/x\nuser u g").command ==
+        texts{"/usr/bin/setpriv", "--reuid=u", "--regid=g", "--init-groups", "--", "/bin/x"});
+  CHECK(named(of(with_script("script /bin/x") + "global_defs { script_user u }"), "vip").tracks.at(0).user == "u");
+  CHECK(track_of("script /bin/x\nuser u").command == texts{"/bin/x"});
+  CHECK(track_of("script /bin/x -q").command == texts{"/bin/x"});
   CHECK(differences(of(with_script("script ./x"))) == texts{"a:1 vrrp_script", "b:1 vrrp_script"});
 }
 
@@ -281,24 +282,28 @@ config::hook hook_for(const std::string& lines, const std::string& globals = "")
   return hooks.front();
 }
 
+config::hook imported(std::set<state> on, texts command) {
+  return {.on = std::move(on), .command = std::move(command), .ignore_exit_code = true};
+}
+
 // The expectations about Keepalived in these cases are what version 2.2.7 does.
 TEST_CASE("each notify script becomes a hook with the same arguments and user") {
-  CHECK(hook_for("notify_master /bin/x") == config::hook{{state::active}, {"/bin/x"}});
+  CHECK(hook_for("notify_master /bin/x") == imported({state::active}, {"/bin/x"}));
   CHECK(hook_for(R"(notify_backup "/bin/x 'a b' \"c d\" > $HOME")") ==
-        config::hook{{state::backup}, {"/bin/x", "a b", "c d", ">", "$HOME"}});
-  CHECK(hook_for(R"(notify_fault "logger x")") == config::hook{{state::fault}, {"/usr/bin/env", "logger", "x"}});
-  CHECK(hook_for("notify_stop /bin/x\nnotify_stop /bin/y") == config::hook{{state::stopped}, {"/bin/x"}});
+        imported({state::backup}, {"/bin/x", "a b", "c d", ">", "$HOME"}));
+  CHECK(hook_for(R"(notify_fault "logger x")") == imported({state::fault}, {"/usr/bin/env", "logger", "x"}));
+  CHECK(hook_for("notify_stop /bin/x\nnotify_stop /bin/y") == imported({state::stopped}, {"/bin/x"}));
 
   CHECK(hook_for("notify_master /bin/x", "script_user u").user == "u");
   CHECK(hook_for("notify_master /bin/x v", "script_user u g").user == "v");
-  CHECK(hook_for("notify_master /bin/x root root", "script_user u") == config::hook{{state::active}, {"/bin/x"}});
+  CHECK(hook_for("notify_master /bin/x root root", "script_user u") == imported({state::active}, {"/bin/x"}));
   CHECK(hook_for("notify_master /bin/x u g") ==
-        config::hook{{state::active}, {"/sbin/runuser", "-u", "u", "-g", "g", "--", "/bin/x"}});
+        imported({state::active}, {"/usr/bin/setpriv", "--reuid=u", "--regid=g", "--init-groups", "--", "/bin/x"}));
 
   CHECK(differences(of(vrrp("notify_master /bin/x"))).empty());
   CHECK(differences(of(vrrp("notify_master /bin/sh /etc/x.sh"), vrrp("notify_master /bin/x -v"))) ==
         texts{"a:2 notify_master", "b:2 notify_master"});
-  CHECK(differences(of(vrrp("notify ./x"), vrrp("notify /bin/x u g more"))) == texts{"b:2 notify", "a:2 notify"});
+  CHECK(differences(of(vrrp("notify ./x"), vrrp("notify /bin/x u g more"))) == texts{"a:2 notify"});
   CHECK(reported(of(vrrp("notify\nnotify_stop \"/bin/x")).found, note_kind::error) ==
         texts{"a:2 notify", "a:3 notify_stop"});
 }
@@ -388,12 +393,38 @@ TEST_CASE("advert_int is related to tolerate") {
 
 TEST_CASE("nothing is dropped silently") {
   const auto c = of(vrrp("notify_deleted /bin/x\nuse_vmac\nnew_keyword 1\npriority 5 nopreempt\ngarp_master_delay 1\n"
-                         "virtual_ipaddress { 10.0.0.8 label eth0:1 scope global }\ntrack_script { later }") +
+                         "virtual_ipaddress { 10.0.0.8 brd 10.0.0.255 scope global }\ntrack_script { later }") +
                         "virtual_server 10.0.0.1 80 {\nlb_algo rr\n}\nvrrp_script later { script /bin/x }\n",
                     vrrp("virtual_ipaddress { 10.0.0.8 }"));
-  CHECK(differences(c) == texts{"a:2 notify_deleted", "a:3 use_vmac", "a:4 new_keyword", "a:5 priority", "a:7 label",
-                                "a:8 track_script", "a:13 virtual_server"});
+  CHECK(differences(c) ==
+        texts{"a:2 notify_deleted", "a:3 use_vmac", "a:4 new_keyword", "a:7 brd", "a:13 virtual_server"});
+  for (const auto* ignored : {"a:5 priority", "a:8 track_script"})
+    CHECK(std::ranges::contains(reported(c.found, note_kind::remark), ignored));
   CHECK(reported(c.found, note_kind::not_needed) == texts{"a:6 garp_master_delay", "a:16 vrrp_script"});
+}
+
+TEST_CASE("a setting without an effect in Keepalived is no difference") {
+  const std::string mail = "global_defs {\nnotification_email { a@b }\nsmtp_server 10.0.0.9\nlvs_id x\n}\n";
+  CHECK(differences(of(mail + vrrp("nopreempt 1\nvirtual_routes { }\nsmtp_alert false"))).empty());
+  CHECK(differences(of(vrrp("smtp_alert"))).empty());
+  CHECK(differences(of(mail + vrrp("smtp_alert"), vrrp(""))) ==
+        texts{"a:2 notification_email", "a:3 smtp_server", "a:7 smtp_alert"});
+  CHECK(named(of(vrrp("nopreempt 1")), "vip").stickiness == nopreempt_stickiness);
+  CHECK(error_lines(of("virtual_server 10.0.0.1 80 {\nlb_algo rr\n}")).at(0).contains("keep Keepalived for IPVS"));
+}
+
+TEST_CASE("a label and preempt_delay are converted where Keepalived uses them") {
+  CHECK(named(of(vrrp("virtual_ipaddress { 10.0.0.8 label eth0:1 }")), "vip-1").params.at("label") == "eth0:1");
+  CHECK_FALSE(named(of(vrrp("virtual_ipaddress { fd00::8 label eth0:1 }")), "vip-1").params.contains("label"));
+  const auto delay = [](const std::string& n1, const std::string& n2) {
+    return named(of(vrrp("priority 150\n" + n1), vrrp(n2)), "vip").failback_delay;
+  };
+  CHECK(delay("preempt_delay 30", "") == 30s);
+  CHECK(delay("", "preempt_delay 30") == 0s);
+  for (const auto* cancels : {"state MASTER", "nopreempt", "preempt_delay 1001"})
+    CHECK(delay(std::string("preempt_delay 30\n") + cancels, "") == 0s);
+  const auto weighted = [](const char* more) { return with_script("script /bin/x\nweight -60", "s", more); };
+  CHECK(differences(of(weighted("priority 150\npreempt_delay 30"), weighted(""))) == texts{"b:5 preempt_delay"});
 }
 
 TEST_CASE("invalid values are refused with their line") {

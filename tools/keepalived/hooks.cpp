@@ -28,29 +28,21 @@ constexpr std::pair<config::hook_state, const char*> state_words[] = {{config::h
                                                                       {config::hook_state::fault, "FAULT"},
                                                                       {config::hook_state::stopped, "STOP"}};
 
-bool is_user_name(const std::string& name) {
-  const auto is_allowed = [](unsigned char c) { return c > ' ' && c < 0x7f && c != ':' && c != '/'; };
-  return !name.empty() && name.size() <= config::max_user_name && !name.starts_with('-') &&
-         std::ranges::all_of(name, is_allowed);
-}
-
 // Without its states.
 result<config::hook> hook_of(const notify_script& s, const settings& node, notes& found) {
   auto command = command_of(s.command, s.at, s.keyword, found);
   if (!command) return std::unexpected(command.error());
-  const auto user = user_for(s.user, node, s.at, s.keyword, found);
-  if (!std::ranges::all_of(user, is_user_name))
-    return failure("its user or group is not a valid name. If that word is an argument, quote it with the script");
-  if (!s.user.empty() && command->size() == 1)
+  const bool has_arguments = command->size() > 1;
+  const auto user = apply_user(*command, s.user, node, s.at, s.keyword, found);
+  if (!user) return std::unexpected(user.error());
+  if (!s.user.empty() && !has_arguments)
     found.add(note_kind::remark, s.at, s.keyword,
               "as in Keepalived, the word after the script is a user and not an argument. If no such user exists, "
               "Keepalived ignores the script, and the hook fails");
   config::hook out;
   out.command = std::move(*command);
-  if (user.size() == 1)
-    out.user = user.front();
-  else // a hook has no key for the group
-    run_as(out.command, user);
+  out.user = *user;
+  out.ignore_exit_code = true;
   return out;
 }
 

@@ -2,6 +2,7 @@
 import_sources += files(
   'convert.cpp',
   'hooks.cpp',
+  'idle_settings.cpp',
   'input.cpp',
   'notes.cpp',
   'pairs.cpp',

@@ -31,9 +31,27 @@ std::vector<config::location> locations_of(const service& s, const std::string& 
   return out;
 }
 
+// A sync group takes over only if all of its instances do.
+static bool preempts(const candidate& c) {
+  return std::ranges::all_of(c.instances, &instance::preempts);
+}
+
+static duration preempt_delay_of(const candidate& c) {
+  return std::ranges::max(c.instances, {}, &instance::preempt_delay)->preempt_delay;
+}
+
+duration failback_delay_of(const service& s, bool weighted, notes& found) {
+  const auto& preferred = *std::ranges::max_element(s.candidates, {}, priority_of);
+  if (!preempts(preferred)) return {};
+  const int lowest = priority_of(*std::ranges::min_element(s.candidates, {}, priority_of));
+  for (const auto& c : s.candidates)
+    if (preempts(c) && preempt_delay_of(c) != preempt_delay_of(preferred) && (weighted || priority_of(c) > lowest))
+      found.add(note_kind::differs, c.first().at, "preempt_delay",
+                "the nodes disagree. The setting of the node with the highest priority is used");
+  return preempt_delay_of(preferred);
+}
+
 score stickiness_of(const service& s, bool weighted, notes& found) {
-  // A sync group takes over only if all of its instances do.
-  const auto preempts = [](const candidate& c) { return std::ranges::all_of(c.instances, &instance::preempts); };
   const bool fails_back = preempts(*std::ranges::max_element(s.candidates, {}, priority_of));
   const int lowest = priority_of(*std::ranges::min_element(s.candidates, {}, priority_of));
   for (const auto& c : s.candidates)

@@ -13,5 +13,6 @@ inline constexpr score nopreempt_stickiness{100'000};
 
 // `weighted`: a track can change the order of the nodes.
 [[nodiscard]] score stickiness_of(const service& s, bool weighted, notes& found);
+[[nodiscard]] duration failback_delay_of(const service& s, bool weighted, notes& found);
 
 } // namespace troupe::keepalived

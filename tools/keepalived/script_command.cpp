@@ -17,6 +17,12 @@ bool looks_like_shell(const std::string& word) {
   return word.find_first_of("|&;<>`$") != std::string::npos;
 }
 
+bool is_user_name(const std::string& name) {
+  const auto is_allowed = [](unsigned char c) { return c > ' ' && c < 0x7f && c != ':' && c != '/'; };
+  return !name.empty() && name.size() <= config::max_user_name && !name.starts_with('-') &&
+         std::ranges::all_of(name, is_allowed);
+}
+
 } // namespace script_commands
 
 result<command_words> command_of(const std::string& text, const place& at, const std::string& keyword, notes& found) {
@@ -35,21 +41,20 @@ result<command_words> command_of(const std::string& text, const place& at, const
   return out;
 }
 
-std::vector<std::string> user_for(const std::vector<std::string>& own, const settings& node, const place& at,
-                                  const std::string& keyword, notes& found) {
+result<std::string> apply_user(command_words& command, const std::vector<std::string>& own, const settings& node,
+                               const place& at, const std::string& keyword, notes& found) {
   const auto& user = own.empty() ? node.script_user : own;
   if (user.empty())
     found.add(note_kind::remark, at, keyword,
               "it runs as root. Keepalived runs it as the user keepalived_script if that user exists");
-  if (std::ranges::all_of(user, [](const std::string& name) { return name == "root"; })) return {};
-  return user;
-}
-
-void run_as(command_words& command, const std::vector<std::string>& user) {
-  if (user.empty()) return;
-  script_commands::prepend(command, {"--"});
-  if (user.size() > 1) script_commands::prepend(command, {"-g", user[1]});
-  script_commands::prepend(command, {"/sbin/runuser", "-u", user[0]});
+  if (std::ranges::all_of(user, [](const std::string& name) { return name == "root"; })) return std::string{};
+  if (!std::ranges::all_of(user, script_commands::is_user_name))
+    return failure("its user or group is not a valid name. If that word is an argument, quote it with the script");
+  if (user.size() == 1) return user.front();
+  // Not runuser, which stays as the parent: `pgrep -f` would find the pattern in its arguments.
+  script_commands::prepend(command,
+                           {"/usr/bin/setpriv", "--reuid=" + user[0], "--regid=" + user[1], "--init-groups", "--"});
+  return std::string{};
 }
 
 void negate(command_words& command) {

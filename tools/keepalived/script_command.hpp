@@ -11,11 +11,11 @@ using command_words = std::vector<std::string>;
 [[nodiscard]] result<command_words> command_of(const std::string& text, const place& at, const std::string& keyword,
                                                notes& found);
 
-// The user, and perhaps a group: `own`, or else the node's script_user. Empty for root.
-[[nodiscard]] std::vector<std::string> user_for(const std::vector<std::string>& own, const settings& node,
-                                                const place& at, const std::string& keyword, notes& found);
-// Lets root run the command as a result of user_for.
-void run_as(command_words& command, const std::vector<std::string>& user);
+// Applies the user and group in `own`, or else the node's script_user. Returns the key `user`, which is empty for root.
+// That key takes no group, so with one the command itself is changed.
+[[nodiscard]] result<std::string> apply_user(command_words& command, const std::vector<std::string>& own,
+                                             const settings& node, const place& at, const std::string& keyword,
+                                             notes& found);
 // Lets the command succeed when it would fail, and the reverse.
 void negate(command_words& command);
 

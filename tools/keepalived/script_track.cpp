@@ -35,8 +35,9 @@ std::optional<config::track> script_track(const script& s, const settings& node,
   auto command = s.command.starts_with('<') ? result<command_words>{command_words{"/bin/sh", "-c", s.command}}
                                             : command_of(s.command, s.at, keyword, found);
   if (!command) return skip(command.error().text);
-  // Tracks run as root. A script that ran as another user must not gain that privilege.
-  run_as(*command, user_for(s.user, node, s.at, keyword, found));
+  const auto user = apply_user(*command, s.user, node, s.at, keyword, found);
+  if (!user) return skip(user.error().text);
+  out.user = *user;
   if (reversed) {
     negate(*command);
     found.add(note_kind::differs, s.at, "reverse", "a shell negates the script, but a timeout still fails the track");

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 namespace troupe::keepalived {
 
@@ -57,7 +58,7 @@ bool read_tracks(const statement& s, const settings& known, std::vector<tracked>
   const auto kind = kinds.at(s.keyword);
   for (const auto& entry : entries_of(s, found)) {
     const auto ignore = [&](const char* definition) {
-      found.add(note_kind::differs, entry.at, s.keyword,
+      found.add(note_kind::remark, entry.at, s.keyword,
                 fmt::format("ignored, as in Keepalived, because no {} {} precedes it", definition, entry.keyword));
     };
     if (kind == track_kind::script && std::ranges::count(known.scripts, entry.keyword, &script::name) == 0)
@@ -172,33 +173,52 @@ script read_script(const statement& block, notes& found) {
   return out;
 }
 
-// The initial state has two lasting effects: MASTER raises the default priority, and cancels nopreempt.
-void apply_state(instance& out, bool master, std::optional<int> priority, const place& nopreempt, notes& found) {
-  out.priority = priority.value_or(master ? owner_priority : out.priority);
-  if (out.preempts || (!master && out.priority != owner_priority)) return;
-  out.preempts = true;
-  found.add(note_kind::remark, nopreempt, "nopreempt", "ignored, as in Keepalived, with state MASTER or priority 255");
+struct initial_state {
+  bool master = false;
+  std::optional<int> priority{};
+  place nopreempt{}, preempt_delay{};
+};
+
+// MASTER has lasting effects: it raises the default priority, and cancels nopreempt and preempt_delay.
+void apply_state(instance& out, const initial_state& given, notes& found) {
+  constexpr auto cancelled = "ignored, as in Keepalived, with state MASTER or priority 255";
+  out.priority = given.priority.value_or(given.master ? owner_priority : out.priority);
+  const bool begins_as_master = given.master || out.priority == owner_priority;
+  if (begins_as_master && !std::exchange(out.preempts, true))
+    found.add(note_kind::remark, given.nopreempt, "nopreempt", cancelled);
+  if ((begins_as_master || !out.preempts) && std::exchange(out.preempt_delay, {}) != duration{})
+    found.add(note_kind::remark, given.preempt_delay, "preempt_delay",
+              begins_as_master ? cancelled : "ignored, as in Keepalived, with nopreempt");
+}
+
+duration read_preempt_delay(const statement& s, notes& found) {
+  constexpr std::chrono::seconds longest{1000};
+  const auto delay = seconds_of(s, found);
+  if (delay <= longest) return delay;
+  found.add(note_kind::remark, s.at, s.keyword, "ignored, as in Keepalived, because it is above 1000");
+  return {};
 }
 
 instance read_instance(const statement& block, const settings& known, notes& found) {
   instance out;
-  bool master = false;
-  std::optional<int> priority;
-  place nopreempt;
+  initial_state given;
   for (const auto& s : block.block) {
     if (s.keyword == "interface") {
       out.interface = word_of(s, found);
     } else if (s.keyword == "virtual_router_id") {
       out.router_id = number_of(s, 1, 255, found);
     } else if (s.keyword == "priority") {
-      priority = number_of(s, 1, owner_priority, found);
+      given.priority = number_of(s, 1, owner_priority, found);
     } else if (s.keyword == "advert_int") {
       read_advertisement_interval(s, found);
     } else if (s.keyword == "state") {
-      master = word_of(s, found) == "MASTER";
+      given.master = word_of(s, found) == "MASTER";
     } else if (flag(s, "nopreempt", found) || flag(s, "preempt", found)) {
       out.preempts = s.keyword == "preempt";
-      nopreempt = s.at;
+      given.nopreempt = s.at;
+    } else if (s.keyword == "preempt_delay") {
+      out.preempt_delay = read_preempt_delay(s, found);
+      given.preempt_delay = s.at;
     } else if (flag(s, "dont_track_primary", found)) {
       out.tracks_interface = false;
     } else if (s.keyword == "virtual_ipaddress" || s.keyword == "virtual_ipaddress_excluded") {
@@ -209,7 +229,7 @@ instance read_instance(const statement& block, const settings& known, notes& fou
       report_unconverted(s, found);
     }
   }
-  apply_state(out, master, priority, nopreempt, found);
+  apply_state(out, given, found);
   return out;
 }
 

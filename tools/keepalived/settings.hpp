@@ -69,6 +69,7 @@ struct instance {
   int router_id = 0;
   int priority = 100;
   bool preempts = true;
+  duration preempt_delay{};
   std::vector<address> addresses{}; // each with its interface
   std::vector<tracked> tracks{};
   std::vector<notify_script> notifies{};

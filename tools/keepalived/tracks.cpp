@@ -20,7 +20,8 @@ struct entry {
 
 auto same_target_as(const config::track& t) {
   return [&t](const entry& e) {
-    return e.value.tcp == t.tcp && e.value.command == t.command && e.value.interface == t.interface;
+    return e.value.tcp == t.tcp && e.value.command == t.command && e.value.user == t.user &&
+           e.value.interface == t.interface;
   };
 }
 
@@ -84,17 +85,18 @@ private:
 
   void add_interface(const tracked& t, const instance& of, bool weights_count) {
     const auto* keyword = "track_interface";
-    int weight = t.weighted.weight.value_or(0);
+    const int weight = t.weighted.weight.value_or(0);
     if (t.weighted.reverse.value_or(false))
       return found_.add(note_kind::differs, t.at, keyword, "not converted: reverse");
     if (t.name.size() > config::max_interface_name)
       return found_.add(note_kind::error, t.at, keyword, "invalid interface name. Use at most 15 characters");
     if (!valid_utf8(t.name) || t.name.find('\0') != std::string::npos)
       return found_.add(note_kind::error, t.at, keyword, "invalid interface name. Write it in ASCII");
-    if (weight != 0 && (!weights_count || (t.name == of.interface && of.tracks_interface))) {
-      found_.add(note_kind::remark, t.at, keyword, "the weight is ignored, as in Keepalived");
-      weight = 0;
-    }
+    if (weight != 0 && (of.priority == owner_priority || (t.name == of.interface && of.tracks_interface)))
+      return found_.add(note_kind::remark, t.at, keyword, "ignored with this weight, as in Keepalived");
+    if (weight != 0 && !weights_count)
+      found_.add(note_kind::remark, t.at, keyword,
+                 "the weight counts, as in Keepalived 2.2, although that logs that it ignores one in a sync group");
     if (has_address_on(t.name)) return; // an address follows its own interface's carrier
     config::track track;
     track.interface = t.name;

@@ -49,7 +49,6 @@ constexpr row rows[] = {
     {note_kind::differs, "not converted. Use a resource such as ocf:heartbeat:Route", "virtual_routes virtual_rules"},
     {note_kind::differs, "not converted. Move it to the node's network configuration", "static_* promote_secondaries"},
     {note_kind::differs, "Troupe always accepts packets for the address", "no_accept vrrp_strict strict_mode"},
-    {note_kind::differs, "Troupe fails back without a delay. Use `rise` or `stickiness` instead", "preempt_delay"},
     {note_kind::differs, "not converted. Use troupe-metrics or `troupe status --json`",
      "enable_snmp* enable_traps snmp_socket enable_dbus dbus_*"},
 };
@@ -63,6 +62,8 @@ bool lists(std::string_view keywords, std::string_view keyword) {
 } // namespace keyword_table
 
 void report_unconverted(const statement& s, notes& found) {
+  if (s.has_block && s.block.empty() && s.arguments.empty())
+    return found.add(note_kind::remark, s.at, s.keyword, "ignored, because it is empty");
   for (const auto& row : keyword_table::rows)
     if (keyword_table::lists(row.keywords, s.keyword)) return found.add(row.kind, s.at, s.keyword, row.text);
   found.add(note_kind::differs, s.at, s.keyword, "not converted");

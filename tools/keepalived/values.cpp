@@ -1,7 +1,10 @@
 #include "tools/keepalived/values.hpp"
 
+#include "messages/types/utf8.hpp"
+
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <charconv>
 
 namespace troupe::keepalived {
@@ -18,8 +21,9 @@ static int parse_number(const statement& s, const std::string& text, int lowest,
 
 void expect_at_most(std::size_t arguments, const statement& s, notes& found) {
   if (s.arguments.size() > arguments || s.has_block)
-    found.add(note_kind::differs, s.at, s.keyword,
-              "the rest of the statement is ignored. Write one setting on each line, and quote a value with spaces");
+    found.add(s.has_block ? note_kind::differs : note_kind::remark, s.at, s.keyword,
+              "the rest of the statement is ignored, as in Keepalived. Write one setting on each line, and quote a "
+              "value with spaces");
 }
 
 std::string word_of(const statement& s, notes& found) {
@@ -69,6 +73,17 @@ weighting weighting_of(const statement& s, const std::vector<std::string>& words
   return out;
 }
 
+static void read_label(const statement& s, const std::string& label, config::virtual_ip& out, notes& found) {
+  const bool is_valid = label.size() <= config::max_interface_name && valid_utf8(label) &&
+                        std::ranges::none_of(label, [](unsigned char c) { return c <= ' '; });
+  if (out.is_v6())
+    found.add(note_kind::remark, s.at, "label", "ignored, as in Keepalived, because an IPv6 address has no label");
+  else if (is_valid)
+    out.label = label;
+  else
+    found.add(note_kind::error, s.at, "label", "invalid label. Use at most 15 characters, without spaces");
+}
+
 std::optional<address> address_of(const statement& s, notes& found) {
   auto ip = config::parse_virtual_ip(s.keyword);
   if (!ip) {
@@ -81,6 +96,8 @@ std::optional<address> address_of(const statement& s, notes& found) {
     const auto value = with_value.contains(option) && i + 1 < s.arguments.size() ? s.arguments[++i] : "";
     if (option == "dev" && !value.empty())
       ip->interface = value;
+    else if (option == "label" && !value.empty())
+      read_label(s, value, *ip, found);
     else if (option != "scope" || value != "global")
       found.add(note_kind::differs, s.at, option, "this option of an address is not converted");
   }

@@ -28,6 +28,11 @@ CLI::Option* add_duration_option(CLI::App& sub, const std::string& name, duratio
   return add_checked_time(sub, name, what, limits, [&value](duration read) { value = read; });
 }
 
+CLI::Option* add_duration_option(CLI::App& sub, const std::string& name, std::optional<duration>& value,
+                                 const std::string& what) {
+  return add_checked_time(sub, name, what, {}, [&value](duration read) { value = read; });
+}
+
 CLI::Option* add_wait_option(CLI::App& sub, unsigned& seconds, const std::string& what) {
   const auto store = [&seconds](duration read) {
     seconds = static_cast<unsigned>(std::chrono::ceil<std::chrono::seconds>(read).count());

@@ -15,6 +15,8 @@ result<duration> parse_time_option(const std::string& text, const time_limits& l
 
 CLI::Option* add_duration_option(CLI::App& sub, const std::string& name, duration& value, const std::string& what,
                                  const time_limits& limits = {});
+CLI::Option* add_duration_option(CLI::App& sub, const std::string& name, std::optional<duration>& value,
+                                 const std::string& what);
 // --wait, from 1s to 1h. The time is rounded up to whole seconds.
 CLI::Option* add_wait_option(CLI::App& sub, unsigned& seconds, const std::string& what);
 

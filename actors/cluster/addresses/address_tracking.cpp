@@ -25,6 +25,7 @@ address::condition_id id_of(const config::track& t) {
   for (const auto span : {t.interval, t.timeout}) fields.push_back(std::to_string(span.count()));
   for (const auto count : {t.fall, t.rise}) fields.push_back(std::to_string(count));
   fields.insert(fields.end(), t.command.begin(), t.command.end());
+  if (!t.user.empty()) fields.insert(fields.begin(), {"user", t.user});
   return hash_of(fields);
 }
 

@@ -1,7 +1,7 @@
 #include "actors/cluster/rules/apply.hpp"
 
+#include "actors/cluster/addresses/failback_delay.hpp"
 #include "actors/cluster/attributes/conditions.hpp"
-#include "actors/cluster/failures/failure_pauses.hpp"
 #include "actors/cluster/fencing/fence_conflicts.hpp"
 #include "actors/cluster/replication/fallen_scores.hpp"
 #include "actors/cluster/replication/lost_primaries.hpp"
@@ -152,7 +152,7 @@ std::optional<stamp> next_deadline(const state& s) {
   if (auto at = outage_rules::next_notice(s)) due(*at);
   if (auto at = next_former_findings(s)) due(*at);
   if (auto* open = s.find(incident_key{})) due(std::max(open->value.due, s.now()));
-  if (auto at = next_failure_pause_end(s)) due(*at);
+  if (auto at = next_pause_end(s)) due(*at);
   if (auto at = locations_change_at(s); at && *at > s.now()) due(*at);
   return first;
 }

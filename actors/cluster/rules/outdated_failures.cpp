@@ -6,7 +6,7 @@
 namespace troupe::cluster::rules {
 
 // A running instance also keeps its failed promotions, or it could displace a healthy primary.
-static void expire_failure(transaction& t, const failure_key& key) {
+void expire_failure(transaction& t, const failure_key& key) {
   const auto* found = t.now().find(key);
   if (found == nullptr || found->value.died_with_it || found->value.lost_starts > 0) return;
   const bool needed = any_holder_of(t.now(), key.resource, [&](const holder_key& at, const holder& h) {

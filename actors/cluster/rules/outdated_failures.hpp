@@ -10,6 +10,9 @@ namespace troupe::cluster::rules {
 // keeps its node's record, because its recovery still depends on it.
 void expire_failures(transaction& t, const resource_name& resource);
 
+// The same for one node.
+void expire_failure(transaction& t, const failure_key& key);
+
 // Called when the holder of an instance has been erased, while the definition that it had still exists.
 void expire_failures_of_instance(transaction& t, const holder_key& freed, log_index definition);
 

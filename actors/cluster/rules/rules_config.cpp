@@ -356,6 +356,7 @@ void effect(transaction& t, const provenance&, const command::cleanup& c) {
 refusal check(const state& s, const provenance&, const command::assigned& c) {
   for (auto& item : c.items) {
     if (!standing_of(s, item.resource)) return refusal::unknown_resource;
+    if (item.replaces && s.version_of(assignment_key{item.resource}) > item.replaces->version) return refusal::stale_if;
     if (!std::is_sorted(item.places.begin(), item.places.end())) return refusal::bad_config;
     for (auto& place : item.places)
       if (!is_configured_node(s, place.node)) return refusal::unknown_node;

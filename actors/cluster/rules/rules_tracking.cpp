@@ -1,6 +1,7 @@
 // What nodes report about their fitness for addresses. No safety rule depends on it.
 #include "actors/cluster/addresses/address_tracking.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/rules/outdated_failures.hpp"
 #include "actors/cluster/rules/rules.hpp"
 
 #include <algorithm>
@@ -17,13 +18,26 @@ std::set<address::condition_id> configured_conditions(const state& s) {
   return ids;
 }
 
+// A start or a monitor can fail before the log knows that the interface is missing.
+void excuse_failures(transaction& t, const node_name& node, const std::set<address::condition_id>& links) {
+  for (const auto* r : tracked_resources(t.now().config().value))
+    if (const auto all = conditions_of(*r); !all.empty() && links.contains(all.front().id))
+      expire_failure(t, {r->name, node});
+}
+
 void put_results(transaction& t, const node_name& node, address::tracking_results results,
                  const std::set<address::condition_id>& configured) {
   std::erase_if(results.conditions, [&](const auto& each) { return !configured.contains(each.id); });
   std::erase_if(results.networks, [&](const auto& each) { return !configured.contains(each.link); });
-  for (auto& each : results.conditions) // a node sends its spells only once
-    if (const auto* before = result_of(t.now(), node, each.id); before != nullptr && each.spells.empty())
-      each.spells = before->spells;
+  std::set<address::condition_id> appeared;
+  for (auto& each : results.conditions) {
+    const auto* before = result_of(t.now(), node, each.id);
+    if (before != nullptr && each.spells.empty()) each.spells = before->spells; // a node sends its spells only once
+    if (before != nullptr && before->lacks_interface && !each.lacks_interface) appeared.insert(each.id);
+    const bool is_steady = before != nullptr && address::has_failed(before->is) == address::has_failed(each.is);
+    each.since = is_steady ? before->since : t.now().has(feature::address_options) ? t.now().now() : stamp{};
+  }
+  if (!appeared.empty()) excuse_failures(t, node, appeared);
   if (results.conditions.empty())
     t.erase(tracking_key{node});
   else

@@ -61,7 +61,7 @@ void assign(transaction& t, const std::vector<command::assignment>& items) {
   const auto& s = t.now();
   const bool probes = s.has(feature::start_probes);
   std::set<resource_name> unseen;
-  for (const auto& [resource, places, why] : items) {
+  for (const auto& [resource, places, why, replaces] : items) {
     const bool had_place = start_probes::has_place(s, resource);
     if (probes && !had_place && start_probes::may_have_started_unseen(s, resource)) unseen.insert(resource);
     t.put(assignment_key{resource}, {places, probes && had_place && places.empty() ? s.now() : stamp{}, why});

@@ -4,6 +4,7 @@
 #include "actors/cluster/addresses/address_tracking.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "actors/cluster/testing/address_steps.hpp"
+#include "actors/cluster/testing/pair_script.hpp"
 
 namespace troupe::cluster::plain_pair_test {
 
@@ -299,6 +300,19 @@ TEST_CASE("a stop, a ban, maintenance and an operator's standby forbid a stand-i
   }
   REQUIRE(c.operator_says(request) == refusal::none);
   CHECK(prohibitions_on(c.s, n2) == std::map<resource_name, prohibition>{{vip, expected}});
+}
+
+TEST_CASE("a placement that was computed before the adoption of a stand-in does not undo it") {
+  auto c = running_pair("n1");
+  const auto place_on_n1 = [&](log_index planned_at) {
+    const command::relies_on before{.kind = command::relies_on::what::assignment, .version = planned_at};
+    return c.say(command::assigned{{{resource_name{"vip"}, {{node_name{"n1"}}}, std::nullopt, before}}});
+  };
+  const auto planned_at = c.s.index();
+  const address::addresses_served stands_in{node_name{"n2"}, {{resource_name{"vip"}}}};
+  REQUIRE(c.say(command::address_report{node_name{"n2"}, c.session("n2"), stands_in}, "n2") == refusal::none);
+  CHECK(place_on_n1(planned_at) == refusal::stale_if);
+  CHECK(place_on_n1(c.s.index()) == refusal::none);
 }
 
 } // namespace troupe::cluster::plain_pair_test

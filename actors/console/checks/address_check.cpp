@@ -29,7 +29,8 @@ address_check::address_check(const config::resource& r, check_task task, const n
 
 // Reading the gates fails where nftables cannot be used.
 agents::address::question address_check::to_inspect() const {
-  agents::address::question out{.with_gates = task_ == check_task::resource};
+  agents::address::question out{.with_gates = task_ == check_task::resource,
+                                .with_refusals = task_ == check_task::resource};
   if (address_) out.addresses = {*address_};
   for (const auto& t : tracked_interfaces_) out.interfaces.push_back(t.interface);
   return out;
@@ -48,6 +49,7 @@ std::vector<check_line> address_check::judge(const result<agents::address::surve
 
   std::vector<check_line> out{check_line{check_kind::agent, check_result::passed, agent},
                               interface_line(own.link, check_result::failed)};
+  if (!own.refusal.empty()) out.back() = {check_kind::interface, check_result::failed, own.link.interface, own.refusal};
   constexpr std::string_view ethernet_mac = "00:00:00:00:00:00";
   if (!address_->is_v6() && !own.mac.empty() && own.mac.size() != ethernet_mac.size() &&
       out.back().result == check_result::passed)

@@ -75,6 +75,10 @@ std::vector<std::string> programs_of_unit(const std::string& shown) {
   return out;
 }
 
+agents::health::local_node local_node_of(const config::node& self) {
+  return {self.name.text, self.addresses.empty() ? std::string() : self.addresses.front().host};
+}
+
 // Another action of an OCF agent, in the environment of a start.
 resource::agent_call as_action(resource::agent_call start, const char* action) {
   start.call.arguments.at(1) = start.call.environment["OCF_RESKEY_CRM_meta_name"] = action;
@@ -154,9 +158,14 @@ resource_check::resource_check(const cluster::state& s, const eligibility& where
         is == cluster::reach::silent || is == cluster::reach::cut_off)
       lines_.push_back({check_kind::interface, check_result::failed, c.link->ip,
                         "this node reaches no other node on that network. Check its VLAN and switch port"});
+  const auto* self = config::find_node(s.config().value, here.self);
+  if (self == nullptr || (!r->drill && r->tracks.empty())) return;
+  config::cluster alone;
+  alone.resources.push_back(*r);
+  passwords_.learn(alone);
+  plan_tracks(here, *r, *self);
   // The command gets the agent's environment, so without a secret it would only repeat that failure.
-  if (const auto* self = config::find_node(s.config().value, here.self); self != nullptr && r->drill && has_secrets)
-    plan_command(here, how, *self);
+  if (r->drill && has_secrets) plan_command(here, how, *self);
 }
 
 resource_check::resource_check(const std::string& ip, const std::string& interface) {
@@ -190,9 +199,6 @@ void resource_check::plan_drill(const resource::agent_place& here, const resourc
   const auto& r = *how.definition;
   if (config::is_address(r)) {
     address_.emplace(r, check_task::resource, here.self, is_held);
-    for (const auto& t : r.tracks)
-      if (!t.command.empty() && (t.nodes.empty() || std::ranges::count(t.nodes, here.self) > 0))
-        plan_program(t.command.front());
     plan_hooks(r, here.self);
   } else if (!unit_.empty()) {
     steps_.push_back({purpose::unit, unit_query(unit_)});
@@ -210,18 +216,26 @@ void resource_check::plan_command(const resource::agent_place& here, const resou
                                   const config::node& self) {
   const auto& r = *how.definition;
   if (r.drill->command.empty()) return;
-  config::cluster alone;
-  alone.resources.push_back(r);
-  passwords_.learn(alone);
   config::health_check test;
   test.command = r.drill->command;
   test.timeout = std::min(r.drill->timeout, longest_check_call);
   auto environment = resource::call_for(here, {r.name}, how, config::action::start).call.environment;
   environment.merge(agents::base_environment(here.where.variables)); // the call for a systemd unit has none
-  const auto address = self.addresses.empty() ? std::string() : self.addresses.front().host;
-  auto call = plain_call(agents::health::program_for(test, {self.name.text, address}, environment), test.command[0]);
+  auto call = plain_call(agents::health::program_for(test, local_node_of(self), environment), test.command[0]);
   call.call.timeout = test.timeout;
   steps_.push_back({purpose::command, std::move(call)});
+}
+
+void resource_check::plan_tracks(const resource::agent_place& here, const config::resource& r,
+                                 const config::node& self) {
+  for (const auto& t : r.tracks) {
+    if (t.command.empty() || (!t.nodes.empty() && std::ranges::count(t.nodes, self.name) == 0)) continue;
+    auto call = plain_call(
+        agents::health::program_for(t, local_node_of(self), agents::base_environment(here.where.variables)),
+        t.command.front());
+    call.call.timeout = std::min(t.timeout, longest_check_call);
+    steps_.push_back({t.weight == 0 ? purpose::track : purpose::weighted_track, std::move(call)});
+  }
 }
 
 void resource_check::plan_program(const std::string& path) {
@@ -283,7 +297,9 @@ void resource_check::ended(const agents::outcome& how) {
   case purpose::metadata:
   case purpose::script: return judge_agent(done, how);
   case purpose::validate: return judge_validation(done, how);
-  case purpose::command: return judge_command(done, how);
+  case purpose::command: return add_dependent(command_line(done, how));
+  case purpose::track:
+  case purpose::weighted_track: return judge_track(done, how);
   case purpose::unit: return judge_unit(done, how);
   case purpose::survey: return survey_->ended(how), continue_survey();
   case purpose::probe: return judge_probe(done, how);
@@ -330,7 +346,7 @@ void resource_check::judge_validation(const step& done, const agents::outcome& h
   add_dependent(std::move(line));
 }
 
-void resource_check::judge_command(const step& done, const agents::outcome& how) {
+check_line resource_check::command_line(const step& done, const agents::outcome& how) const {
   check_line line{check_kind::command, check_result::passed, done.what.agent};
   if (!exits_with(how, code::success)) {
     line = failure_line_of(check_kind::command, done.what, how);
@@ -341,6 +357,16 @@ void resource_check::judge_command(const step& done, const agents::outcome& how)
   line.output = passwords_.masked(line.output);
   // `nginx -t` binds to the virtual IP, but no address explains a missing program.
   if (std::holds_alternative<agents::exited>(how)) line.missing_dependency = missing_address_;
+  return line;
+}
+
+// A track with a weight may fail on purpose, to mark the nodes that are less suitable. But it must be able to run.
+void resource_check::judge_track(const step& done, const agents::outcome& how) {
+  constexpr std::int32_t cannot_execute = 126;
+  auto line = command_line(done, how);
+  if (line.result == check_result::failed && done.is == purpose::weighted_track &&
+      line.exit_code.value_or(cannot_execute) < cannot_execute)
+    line.result = check_result::warning;
   add_dependent(std::move(line));
 }
 

@@ -46,7 +46,19 @@ public:
   [[nodiscard]] const std::vector<check_line>& lines() const { return lines_; }
 
 private:
-  enum class purpose : std::uint8_t { metadata, validate, script, unit, survey, program, user_program, command, probe };
+  enum class purpose : std::uint8_t {
+    metadata,
+    validate,
+    script,
+    unit,
+    survey,
+    program,
+    user_program,
+    command,
+    track,
+    weighted_track,
+    probe,
+  };
   struct step {
     purpose is{};
     resource::agent_call what;
@@ -54,11 +66,13 @@ private:
 
   void plan_drill(const resource::agent_place& here, const resource::blueprint& how, bool is_held);
   void plan_command(const resource::agent_place& here, const resource::blueprint& how, const config::node& self);
+  void plan_tracks(const resource::agent_place& here, const config::resource& r, const config::node& self);
   void plan_program(const std::string& path);
   void plan_hooks(const config::resource& r, const node_name& self);
   void judge_agent(const step& done, const agents::outcome& how);
   void judge_validation(const step& done, const agents::outcome& how);
-  void judge_command(const step& done, const agents::outcome& how);
+  [[nodiscard]] check_line command_line(const step& done, const agents::outcome& how) const;
+  void judge_track(const step& done, const agents::outcome& how);
   void judge_user_program(const step& done, const agents::outcome& how);
   void judge_unit(const step& done, const agents::outcome& how);
   void plan_new_units(const config::cluster& c, const std::string& units);
@@ -73,7 +87,7 @@ private:
   resource_name missing_dependency_, missing_address_;
   std::string unit_;
   std::optional<agents::systemd::unit_survey> survey_;
-  conf::secrets passwords_; // in the arguments of the drill command
+  conf::secrets passwords_; // in the arguments of the drill command and the tracks
   bool advertises_validation_ = false;
   bool must_run_ = false; // for its probe to pass
 };

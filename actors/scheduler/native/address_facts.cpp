@@ -3,7 +3,9 @@
 #include "actors/cluster/addresses/address_leases.hpp"
 #include "actors/cluster/addresses/address_reach.hpp"
 #include "actors/cluster/addresses/address_tracking.hpp"
+#include "actors/cluster/addresses/failback_delay.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "messages/config/model.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -31,6 +33,10 @@ public:
     , conditions_(cluster::conditions_of(now.config().resources[resource])) {
     for (const auto& place : now.present(resource))
       if (is_held_on(place.node)) holder_ = place.node;
+    // It has had no place while its node was lost, and that node is back. It must get one before it is stopped.
+    if (const auto* places = now.assigned(resource); places != nullptr && places->empty())
+      for (std::size_t n = 0; n < now.config().nodes.size(); ++n)
+        if (const auto* h = held_on(n); h != nullptr && !h->open && now.use_of(n) == node_use::candidate) holder_ = n;
   }
 
   void add_to(address_facts& out) const {
@@ -43,9 +49,13 @@ public:
       if (now_.use_of(n) > node_use::maintenance) continue; // offline
       if (cluster::has_expired_lease(s_, name_of_node(n)) && !is_held_on(n))
         out.banned.push_back({resource_, n, "the address lease of " + name_of_node(n).text + " has expired"});
+      if (!is_held_on(n) && is_useless_on(n))
+        out.banned.push_back({resource_, n, reason_on(n, conditions_.front(), verdict::failed)});
       auto worst = worst_on(n);
       if (worst && needs_certainty) worst->second = std::max(worst->second, drawback::track_failed);
       if (!worst && holder_ != n) worst = doubt_on(n);
+      if (!worst && !at_holder && awaits_failback(n))
+        worst.emplace(address_facts::subject{resource_, n, "`failback-delay` has not ended"}, drawback::track_undecided);
       if (worst) out.drawbacks.push_back(std::move(*worst));
       for (const auto& c : conditions_) add_track(out, n, c);
     }
@@ -61,6 +71,35 @@ private:
     // A node that does not test the condition gets no penalty and no reward.
     if (c.track.weight != 0 && is == verdict::holds && (c.track.weight < 0 || c.applies_to(name_of_node(n))))
       out.bonuses.push_back({{resource_, n, condition_text(c) + " holds"}, std::abs(c.track.weight)});
+  }
+
+  // A start without the interface fails. One without carrier serves nobody, but would run the `active` hooks.
+  [[nodiscard]] bool is_useless_on(std::size_t n) const {
+    const auto* link = conditions_.empty() ? nullptr : cluster::result_of(s_, name_of_node(n), conditions_.front().id);
+    return link != nullptr && link->is == verdict::failed && (link->lacks_interface || !is_needed_by_a_service());
+  }
+
+  // That service may have clients on another network.
+  [[nodiscard]] bool is_needed_by_a_service() const {
+    config::dependency_walk dependents(config::dependency_walk::to_dependents,
+                                       {.order = &config::resolved_order::is_mandatory,
+                                        .colocation = [](const config::colocation& k) { return k.weight.must(); },
+                                        .whole_groups = true});
+    return std::ranges::any_of(dependents.add(now_.model().resources()[resource_]),
+                               [](const config::subject* each) { return !config::is_address(*each->as_resource); });
+  }
+
+  // An operator's move does not wait, and neither does the choice of a node when the holder must be emptied.
+  [[nodiscard]] bool awaits_failback(std::size_t n) const {
+    const auto& r = now_.config().resources[resource_];
+    if (!holder_ || holder_ == n || now_.use_of(*holder_) >= node_use::standby ||
+        !cluster::awaits_failback(s_, r, name_of_node(*holder_), name_of_node(n)))
+      return false;
+    const auto is_moved = [&](const std::string& subject) {
+      return s_.find(cluster::directive_key{command::directive_kind::move, subject}) != nullptr;
+    };
+    const auto* group = now_.group_of(resource_);
+    return !is_moved(r.name.text) && (group == nullptr || !is_moved(group->name.text));
   }
 
   [[nodiscard]] cluster::reach reach_on(std::size_t n) const {
@@ -79,11 +118,14 @@ private:
                      drawback::track_undecided};
   }
 
-  [[nodiscard]] bool is_held_on(std::size_t n) const {
+  [[nodiscard]] const cluster::holder* held_on(std::size_t n) const {
     const auto* m = cluster::member_of(s_, name_of_node(n));
     const auto& name = now_.config().resources[resource_].name;
-    return m != nullptr && s_.find(cluster::holder_key{name, 0, name_of_node(n), m->boot}) != nullptr;
+    const auto* found = m != nullptr ? s_.find(cluster::holder_key{name, 0, name_of_node(n), m->boot}) : nullptr;
+    return found != nullptr ? &found->value : nullptr;
   }
+
+  [[nodiscard]] bool is_held_on(std::size_t n) const { return held_on(n) != nullptr; }
 
   [[nodiscard]] verdict verdict_on(std::size_t n, const cluster::address_condition& c) const {
     if (!c.applies_to(name_of_node(n))) return verdict::holds;

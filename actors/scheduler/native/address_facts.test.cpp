@@ -46,6 +46,73 @@ TEST_CASE("an address prefers a holding track to a failed one, and that to a los
   CHECK(w.at("vip") == "n3");
 }
 
+TEST_CASE("a failback waits for its delay, but an escape, a standby and a move do not") {
+  auto c = preferring_n1();
+  c.resources.at(0).failback_delay = std::chrono::seconds{60};
+  serving w(c);
+  const auto pass = [&](int seconds) {
+    w.log.clock += std::chrono::seconds{seconds};
+    REQUIRE(w.log.say(command::tick{}) == refusal::none);
+  };
+  w.track("n1", failed);
+  REQUIRE(w.at("vip") == "n2");
+  w.commit();
+  w.log.stop("vip", "n1");
+  w.log.done("vip", "n1");
+  w.log.run("vip", "n2");
+  pass(100);
+  w.track("n1", holds);
+  const auto end = w.log.s.now() + std::chrono::seconds{60};
+  pass(50);
+  REQUIRE(w.at("vip") == "n2");
+  SUBCASE("the delay ends, also after a single failed test") {
+    w.track("n1", falling);
+    w.track("n1", holds);
+    CHECK(cluster::next_deadline(w.log.s) == end);
+    pass(10);
+    CHECK(w.at("vip") == "n1");
+  }
+  SUBCASE("another failure restarts it") {
+    w.track("n1", failed);
+    w.track("n1", holds);
+    pass(50);
+    CHECK(w.at("vip") == "n2");
+  }
+  SUBCASE("the holder fails") {
+    w.track("n2", failed);
+    CHECK(w.at("vip") == "n1");
+  }
+  SUBCASE("the holder is in standby") {
+    w.direct(directive_kind::standby, "n2");
+    CHECK(w.at("vip") == "n1");
+  }
+  SUBCASE("an operator moves it") {
+    w.direct(directive_kind::move, "vip", config::role::stopped, "n1");
+    CHECK(w.at("vip") == "n1");
+  }
+}
+
+TEST_CASE("an address does not start without its interface, and a start that came too early is forgotten") {
+  world w(preferring_n1());
+  const auto link = cluster::conditions_of(w.log.s.config().value.resources.at(0)).at(0).id;
+  const auto report = [&](const char* node, bool is_missing) {
+    const address::tracking_results results{{{link, is_missing ? failed : holds, "", {}, is_missing}}};
+    REQUIRE(w.log.say(command::address_report{node_name{node}, w.log.session(node), results}, node) == refusal::none);
+  };
+  w.commit();
+  w.log.start("vip", "n1");
+  w.log.done("vip", "n1", command::act_end::failed, 1);
+  w.log.stop("vip", "n1");
+  w.log.done("vip", "n1");
+  for (const auto* node : {"n1", "n2", "n3"}) report(node, true);
+  CHECK(w.at("vip").empty());
+  report("n2", false);
+  CHECK(w.at("vip") == "n2");
+  report("n1", false);
+  CHECK(w.log.s.all<cluster::failure_key>().empty());
+  CHECK(w.at("vip") == "n1");
+}
+
 TEST_CASE("an address whose track fails everywhere stays, also on a node that is not preferred") {
   serving w;
   w.track("n1", failed);

@@ -1,7 +1,7 @@
 #include "actors/scheduler/native/standing_placement.hpp"
 
+#include "actors/cluster/addresses/failback_delay.hpp"
 #include "actors/cluster/attributes/conditions.hpp"
-#include "actors/cluster/failures/failure_pauses.hpp"
 #include "actors/cluster/attributes/health.hpp"
 #include "actors/cluster/fencing/storage_access.hpp"
 #include "messages/config/model.hpp"
@@ -130,7 +130,7 @@ std::vector<command::assignment> standing_placement::place(const cluster::state&
     mark_all();
   }
   if (std::exchange(known_->level, s.constitution().level) != s.constitution().level) mark_all();
-  const auto pause_end = std::exchange(known_->pause_ends_at, cluster::next_failure_pause_end(s));
+  const auto pause_end = std::exchange(known_->pause_ends_at, cluster::next_pause_end(s));
   if (pause_end && *pause_end <= s.now()) mark_all();
   std::vector<std::size_t> stale;
   for (std::size_t p = 0; p < known_->parts.size(); ++p)

@@ -1,12 +1,12 @@
 #include "actors/supervisor/placement/placing.hpp"
 
 #include "actors/cluster/addresses/address_leases.hpp"
+#include "actors/cluster/addresses/failback_delay.hpp"
 #include "actors/cluster/attributes/attributes.hpp"
 #include "actors/cluster/attributes/conditions.hpp"
 #include "actors/cluster/attributes/decisive_attributes.hpp"
 #include "actors/cluster/fencing/device_reach.hpp"
 #include "actors/cluster/requests/evacuation.hpp"
-#include "actors/cluster/failures/failure_pauses.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/attributes/health.hpp"
 #include "actors/cluster/holdings.hpp"
@@ -82,7 +82,7 @@ void placing::begin(const cluster::state& s) {
   adoption_ = {};
   know(s);
   drains_at_ = cluster::next_power_cycle_retry(s);
-  pause_ends_at_ = cluster::next_failure_pause_end(s);
+  pause_ends_at_ = cluster::next_pause_end(s);
   level_ = s.constitution().level;
   nodes_.clear();
   for (auto& [key, m] : s.all<cluster::member_key>()) nodes_[key.node] = seen_of(s, key.node, m.value);
@@ -171,7 +171,7 @@ void placing::note(const cluster::state& s, const cluster::delta& changed) {
   drains_at_ = cluster::next_power_cycle_retry(s);
   if (std::exchange(level_, s.constitution().level) != s.constitution().level) dirty(changed.at);
   if (pause_ends_at_ && *pause_ends_at_ <= s.now()) dirty(changed.at);
-  pause_ends_at_ = cluster::next_failure_pause_end(s);
+  pause_ends_at_ = cluster::next_pause_end(s);
   if (turns_at_ && *turns_at_ <= s.now()) {
     turns_at_ = cluster::locations_change_at(s);
     dirty(changed.at);

@@ -79,7 +79,7 @@ private:
   std::set<std::string> spoken_of_;  // attributes in the conditions of locations
   std::optional<stamp> turns_at_;    // when a date makes one of these count otherwise; none: never
   std::optional<stamp> drains_at_;   // when a failed power cycle is tried again
-  std::optional<stamp> pause_ends_at_; // of a failure
+  std::optional<stamp> pause_ends_at_; // of a failure or a failback delay
   std::uint32_t level_ = 0;
   bool promotion_waited(const cluster::state& s, const resource_name& r); // and does not any more
   std::set<resource_name> promotions_wait_;                               // for starts

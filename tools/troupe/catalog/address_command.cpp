@@ -1,4 +1,5 @@
 // troupe address: `troupe resource` for the agent troupe:address, and the override of a stand-in.
+#include "agents/plain_command/settings.hpp"
 #include "conf/cluster/removal.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/config/virtual_ip.hpp"
@@ -12,11 +13,9 @@
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/configured_pair.hpp"
+#include "tools/troupe/time_options.hpp"
 
 #include <fmt/format.h>
-
-#include <iomanip>
-#include <sstream>
 
 namespace troupe::cli {
 
@@ -64,23 +63,23 @@ namespace catalog::address_command {
 constexpr score preference{100}; // above the stickiness, so the address returns to the node
 
 struct options : resource_command::options {
-  std::optional<std::string> interface, prefer, interval, timeout;
+  std::optional<std::string> interface, prefer;
+  std::optional<duration> interval, timeout;
   std::optional<std::uint32_t> fall, rise;
   std::vector<std::string> checks, commands, interfaces, hooks;
   bool pair_failover = false, ignore_arp = false;
 };
 
-std::vector<std::string> command_words(const std::string& line) {
-  std::vector<std::string> out;
-  std::istringstream words(line);
-  for (std::string word; words >> std::quoted(word);) out.push_back(word);
-  return out;
+result<std::vector<std::string>> command_words(const std::string& line) {
+  auto words = agents::plain_command::read_arguments(line);
+  if (!words) return failure(words.error().what + "; " + words.error().fix);
+  return std::move(*words);
 }
 
 std::vector<config::track> tracks_of(const options& o) {
   config::track common;
-  if (o.interval) common.interval = conf::parse_duration(*o.interval).value();
-  if (o.timeout) common.timeout = conf::parse_duration(*o.timeout).value();
+  common.interval = o.interval.value_or(common.interval);
+  common.timeout = o.timeout.value_or(common.timeout);
   common.fall = o.fall.value_or(common.fall);
   common.rise = o.rise.value_or(common.rise);
   std::vector<config::track> out;
@@ -88,7 +87,7 @@ std::vector<config::track> tracks_of(const options& o) {
     auto& t = out.emplace_back(common);
     (target.find('/') == std::string::npos ? t.tcp : t.http) = target;
   }
-  for (const auto& line : o.commands) out.emplace_back(common).command = command_words(line);
+  for (const auto& line : o.commands) out.emplace_back(common).command = command_words(line).value();
   for (const auto& name : o.interfaces) out.emplace_back(common).interface = name;
   return out;
 }
@@ -99,9 +98,12 @@ result<config::hook> parse_hook(const std::string& text) {
   static const std::map<std::string, config::hook_state> states{
       {"active", active}, {"backup", backup}, {"fault", fault}, {"stopped", stopped}};
   const auto equals = text.find('=');
+  if (equals == std::string::npos || equals + 1 == text.size())
+    return failure("expected STATE=COMMAND, such as active=/usr/local/bin/claim-ip");
+  auto words = command_words(text.substr(equals + 1));
+  if (!words) return std::unexpected(words.error());
   config::hook out;
-  if (equals != std::string::npos) out.command = command_words(text.substr(equals + 1));
-  if (out.command.empty()) return failure("expected STATE=COMMAND, such as active=/usr/local/bin/claim-ip");
+  out.command = std::move(*words);
   for (const auto& name : split_at_commas({text.substr(0, equals)})) {
     if (!states.contains(name)) return failure("unknown state '" + name + "'; use active, backup, fault or stopped");
     out.on.insert(states.at(name));
@@ -272,25 +274,20 @@ void declare_track_options(CLI::App& sub, options& o) {
   const auto is_text = [](const std::string& text) {
     return valid_utf8(text) ? std::string() : std::string("must be valid UTF-8");
   };
-  const auto is_duration = [](const std::string& text) {
-    const auto parsed = conf::parse_duration(text);
+  const auto is_command = [](const std::string& text) {
+    const auto parsed = command_words(text);
     return parsed ? std::string() : parsed.error().text;
   };
   const auto repeatable = [&](const char* name, std::vector<std::string>& to, const char* type, const char* help) {
-    sub.add_option(name, to, help)->type_name(type)->allow_extra_args(false)->check(is_text)->group(add_only);
+    return sub.add_option(name, to, help)->type_name(type)->allow_extra_args(false)->check(is_text)->group(add_only);
   };
   repeatable("--check", o.checks, "URL|HOST:PORT", "Prefer nodes on which this answers");
-  repeatable("--check-command", o.commands, "'PROGRAM ARG...'", "The same for a command; no shell is used");
+  repeatable("--check-command", o.commands, "'PROGRAM ARG...'", "The same for a command; no shell is used")
+      ->check(is_command);
   repeatable("--track-interface", o.interfaces, "INTERFACE", "The same for the carrier of another interface");
-  sub.add_option("--interval", o.interval, "Time between two tests (default: 1s)")
-      ->type_name("TIME")
-      ->check(is_duration)
-      ->group(add_only);
+  add_duration_option(sub, "--interval", o.interval, "Time between two tests (default: 1s)")->group(add_only);
   // --timeout is the limit for --settle, as in every other command.
-  sub.add_option("--check-timeout", o.timeout, "Time limit of one test (default: 1s)")
-      ->type_name("TIME")
-      ->check(is_duration)
-      ->group(add_only);
+  add_duration_option(sub, "--check-timeout", o.timeout, "Time limit of one test (default: 1s)")->group(add_only);
   const CLI::Range count(std::uint32_t{1}, config::max_failures);
   sub.add_option("--fall", o.fall, "Failures until a check has failed (default: 2)")->check(count)->group(add_only);
   sub.add_option("--rise", o.rise, "Successes until it passes again (default: 2)")->check(count)->group(add_only);

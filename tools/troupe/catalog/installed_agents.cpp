@@ -134,12 +134,14 @@ agents::metadata address_metadata() {
   out.name = config::address_agent().type;
   out.summary = "A virtual IP that fails over without a fence device";
   out.description = "The daemon manages the address itself. `troupe address add` also sets up its checks.";
-  out.parameters.resize(2);
+  out.parameters.resize(3);
   out.parameters[0].name = "ip";
   out.parameters[0].summary = "The IPv4 or IPv6 address and its prefix length, such as 10.0.0.200/24";
   out.parameters[0].required = out.parameters[0].unique = true;
   out.parameters[1].name = "interface";
   out.parameters[1].summary = "The network interface. By default, the one that has an address of the same network";
+  out.parameters[2].name = "label";
+  out.parameters[2].summary = "The label of an IPv4 address, such as eth0:1";
   for (const char* action : {"start", "stop", "monitor"}) out.actions.emplace_back().name = action;
   out.actions.back().interval = conf::address_monitor_interval;
   return out;

@@ -16,6 +16,7 @@
 #include "tools/troupe/catalog/postgresql_command.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/settling.hpp"
+#include "tools/troupe/time_options.hpp"
 
 #include <fmt/format.h>
 
@@ -67,7 +68,7 @@ result<config::resource> new_resource(const options& o, config::parameters param
   r.target = o.stopped ? config::role::stopped : r.promotable ? config::role::promoted : config::role::started;
   follow_advice(r, described);
   if (o.monitor == "none") r.monitors.clear();
-  for (auto& m : r.monitors) m.interval = conf::parse_duration(o.monitor).value_or(m.interval);
+  for (auto& m : r.monitors) m.interval = parse_time_option(o.monitor).value_or(m.interval);
   return r;
 }
 
@@ -320,7 +321,7 @@ void add_resource(CLI::App& troupe, work& chosen) {
       ->type_name("INTERVAL")
       ->group(add_only)
       ->check([](const std::string& text) {
-        auto interval = conf::parse_duration(text);
+        auto interval = parse_time_option(text);
         return interval || text == "none" ? std::string() : interval.error().text;
       });
   impl::declare_postgresql_options(sub, *o);

@@ -5,13 +5,15 @@
 #include "tools/troupe/cluster_text.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
+#include "tools/troupe/time_options.hpp"
 
 namespace troupe::cli {
 
 namespace timers_detail {
 
 struct options : talk_options {
-  std::string file, tolerate;
+  std::string file;
+  std::optional<duration> tolerate;
 };
 
 double milliseconds(duration d) {
@@ -50,18 +52,14 @@ std::optional<conf::timer_inputs> of_this_cluster(const options& o) {
 
 int run(const options& o) {
   conf::timer_inputs in;
-  if (o.file.empty() && o.tolerate.empty()) in = of_this_cluster(o).value_or(in);
+  if (o.file.empty() && !o.tolerate) in = of_this_cluster(o).value_or(in);
   if (!o.file.empty()) {
     auto file = read_cluster(o.file);
     if (!file.cluster) return refuse(o, file);
     auto& c = *file.cluster;
     in = {c.tolerate, c.restart_grace, c.boot_grace, c.late_margin};
   }
-  if (!o.tolerate.empty()) {
-    auto read = conf::parse_duration(o.tolerate);
-    if (!read) return fail(o, "--tolerate: " + read.error().text, usage);
-    in.tolerate = *read;
-  }
+  in.tolerate = o.tolerate.value_or(in.tolerate);
   auto derived = conf::derive(in);
   if (!derived) return fail(o, because(refusal_kind::invalid_argument), derived.error().text);
   if (o.json)
@@ -82,7 +80,7 @@ void add_timers(CLI::App& troupe, work& chosen) {
                       "Without FILE or --tolerate, the command shows the timers of the running cluster.");
   auto o = std::make_shared<timers_detail::options>();
   sub.add_option("FILE", o->file, "Read `tolerate` and the grace periods from this cluster.toml");
-  sub.add_option("--tolerate", o->tolerate, "How long a node may be unresponsive without being declared lost");
+  add_duration_option(sub, "--tolerate", o->tolerate, "How long a node may be unresponsive without being declared lost");
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return timers_detail::run(*o); }; });
 }

@@ -10,6 +10,7 @@
 #include "tools/troupe/takeover/node_checks.hpp"
 #include "tools/troupe/takeover/session.hpp"
 #include "tools/troupe/terminal.hpp"
+#include "tools/troupe/time_options.hpp"
 
 #include <sys/mman.h>
 #include <unistd.h>
@@ -22,7 +23,7 @@ int run_on_coordinator(const options& o, const host& coordinator) {
   if (!o.file.empty() || !o.output.empty())
     throw step_failure("the takeover began on " + coordinator.name + ". Use --config and --output there");
   std::fprintf(stderr, "The takeover began on %s. Running the command there.\n", coordinator.name.c_str());
-  std::vector<std::string> words{"troupe", "takeover", "--timeout", o.timeout};
+  std::vector<std::string> words{"troupe", "takeover", "--timeout", conf::text_of(o.timeout)};
   if (o.ssh != default_ssh) words.insert(words.end(), {"--ssh", o.ssh});
   const std::pair<bool, const char*> flags[] = {{o.undo, "--undo"},
                                                 {o.dry_run, "--dry-run"},
@@ -113,7 +114,7 @@ nlohmann::ordered_json result_json(const session& s) {
 int run_here(const options& o) {
   const auto lock = lock_progress();
   const auto earlier = load_progress();
-  session s{o, *conf::parse_duration(o.timeout), earlier.value_or(progress{}), earlier.has_value()};
+  session s{o, o.timeout, earlier.value_or(progress{}), earlier.has_value()};
   for (auto& node : s.state.nodes) node.ssh = o.ssh;
   // A run that continues an earlier one does not return: the operator has chosen its direction.
   const bool had_manager = manager_of(s) != nullptr;
@@ -174,14 +175,8 @@ void add_takeover(CLI::App& troupe, work& chosen) {
   sub.add_flag("--allow-actions", o->allow_actions, "Continue even if resources will start, stop or move");
   sub.add_flag("--discard-changes", o->discard_changes, "Drop configuration changes made since the takeover")
       ->needs(undo);
-  sub.add_option("--timeout", o->timeout, "Time limit for each step")
-      ->type_name("TIME")
-      ->capture_default_str()
-      ->check([](const std::string& text) {
-        const auto limit = conf::parse_duration(text);
-        if (!limit) return limit.error().text;
-        return std::string(*limit >= std::chrono::seconds{1} ? "" : "must be at least 1s");
-      });
+  add_duration_option(sub, "--timeout", o->timeout, "Time limit for each step", {.least = std::chrono::seconds{1}})
+      ->default_str(conf::text_of(o->timeout));
   sub.add_option("--ssh", o->ssh, "The ssh command, such as 'ssh -l admin'; other users than root need sudo");
   sub.add_option("--skip-check", o->skipped_checks, "Omit one of the checks before the first change")
       ->check(CLI::IsMember({"ports", "fencing", "probes", "plan"}));

@@ -11,7 +11,7 @@ namespace troupe::cli::takeover {
 struct options : file_options { // `file` is --config
   bool undo = false, dry_run = false, yes = false, allow_actions = false, discard_changes = false;
   std::string output;
-  std::string timeout = "5m";
+  duration timeout = std::chrono::minutes{5};
   std::string ssh = default_ssh;
   std::vector<std::string> skipped_checks;
   std::string node_check; // see answer_node_check()
