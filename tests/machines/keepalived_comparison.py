@@ -58,9 +58,9 @@ def check(make_lab, name, scenario):
                                *found]), pytrace=False)
 
 
-@pytest.mark.parametrize("seed", [pytest.param(32, id="pair"), pytest.param(19, id="three")])
-def test_short_sequence(make_lab, seed):
-    check(make_lab, f"seed {seed}", draw(seed, length=3))
+@pytest.mark.parametrize("seed, length", [pytest.param(32, 2, id="pair"), pytest.param(19, 3, id="three")])
+def test_short_sequence(make_lab, seed, length):
+    check(make_lab, f"seed {seed}", draw(seed, length))
 
 
 @pytest.mark.slow
