@@ -6,7 +6,7 @@ import os
 
 import pytest
 
-from comparison.accepted import RULES
+from comparison.accepted import NOPREEMPT_AFTER_QUORUM, RULES
 from comparison.configuration import configuration
 from comparison.generator import draw
 from comparison.products import run_keepalived, run_troupe
@@ -24,8 +24,6 @@ CASES = {
     "restart-without-quorum": Scenario.of(Service(SINGLE, THREE), "crash n2; crash n3; restart n1"),
     "start-without-the-only-voter": Scenario.of(Service(SINGLE, THREE),
                                                 "stop n1; stop n2; start n1; crash n3; start n2"),
-    "nopreempt-when-quorum-returns": Scenario.of(Service(SINGLE, THREE, preempt=False),
-                                                 "down n1 eth0; down n2 eth0; up n1 eth0"),
     "weighted-link-in-a-sync-group": Scenario.of(Service(SYNCED, PAIR, tracks=(Track("eth1", -15),)), "down n1 eth1"),
     "group-returns-to-its-only-candidate": Scenario.of(
         Service(SEVERAL, {"n1": 100, "n2": 150}, tracks=(Track("web"),)),
@@ -91,9 +89,10 @@ def test_a_planted_needless_call_is_found(make_lab):
                      "Keepalived MASTER; Troupe BACKUP, MASTER"]
 
 
-@pytest.mark.parametrize("rule", RULES, ids=lambda rule: rule.name)
-def test_the_manual_names_the_accepted_difference(rule):
-    assert rule.sentence in " ".join((SOURCE / rule.page).read_text().split())
+@pytest.mark.parametrize("page, sentence", [*((each.page, each.sentence) for each in RULES), NOPREEMPT_AFTER_QUORUM],
+                         ids=[*(each.name for each in RULES), "nopreempt_after_quorum"])
+def test_the_manual_names_the_accepted_difference(page, sentence):
+    assert sentence in " ".join((SOURCE / page).read_text().split())
 
 
 def test_the_seeds_cover_every_event_and_setting():

@@ -90,3 +90,39 @@ def backup_until_quorum_returns(context, expected, before):
             passed = [call.state for call in calls[source]] + [expected.states[source]]
             calls[source] = calls_through(passed, source, "BACKUP")
     return expected._replace(calls=calls)
+
+
+def silent_nodes(context):
+    """Nodes of three whose daemon has started, and has not had quorum since."""
+    if context is None or context.event is None or len(context.world.nodes) < 3:
+        return set()
+    started = {context.event.node} if context.event.kind in ("start", "restart", "boot") else set()
+    joined = set() if lacks_quorum(context) else set(context.world.connected)
+    return (silent_nodes(context.previous) | started) - joined
+
+
+@rule("docs/reference/addresses.md", "A daemon that starts without quorum runs no hook until it has joined")
+def no_hook_before_joining(context, expected, before):
+    states, calls = dict(expected.states), dict(expected.calls)
+    was_silent, is_silent = silent_nodes(context.previous), silent_nodes(context)
+    for source, state in expected.states.items():
+        if source.node in is_silent - was_silent and context.event.kind == "restart":
+            states[source], calls[source] = "STOP", calls_through(["STOP"], source, before[source])
+        elif source.node in is_silent:
+            states[source], calls[source] = None if source.node in context.world.crashed else before[source], []
+        elif source.node in was_silent:
+            calls[source] = calls_through([as_backup(state), state], source, before[source])
+    return expected._replace(states=states, calls=calls)
+
+
+# No rule can adjust this one, because all later steps would begin with another holder.
+NOPREEMPT_AFTER_QUORUM = ("docs/guide/from-keepalived.md",
+                          "When quorum returns, `nopreempt` does not decide which node gets them.")
+
+
+def has_other_holder_from_now_on(context):
+    """Quorum may return, and Keepalived keeps a master that does not have the highest priority."""
+    world = context.world
+    return lacks_quorum(context.previous) and len(world.connected) > 1 and any(
+        master != max(world.candidates(service), key=world.candidates(service).get, default=None)
+        for service, master in zip(world.services, world.masters))

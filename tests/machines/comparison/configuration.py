@@ -36,6 +36,7 @@ def instance_lines(service, instance, node):
         f"priority {priority}",
         f"advert_int {ADVERT_INTERVAL}",
         *([] if service.preempt else ["nopreempt"]),
+        *([f"preempt_delay {service.preempt_delay}"] if service.preempt_delay and not service.state_master else []),
         *block("virtual_ipaddress", [f"{ip}/24" for ip in instance.addresses]),
         *([] if service.group_tracks else track_lines(service.tracks)),
         *notify_lines(service, "INSTANCE", instance.name)])

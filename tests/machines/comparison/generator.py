@@ -37,7 +37,8 @@ def draw_service(seed, number, nodes):
                    state_master=preempt and source("state").random() < 0.3, tracks=tuple(tracks),
                    group_tracks=grouped and source("group tracks").random() < 0.5,
                    notify=source("notify").choice([("notify",), ("notify_states",), ("notify", "notify_states")]),
-                   group_notifies=grouped and source("group notifies").random() < 0.7)
+                   group_notifies=grouped and source("group notifies").random() < 0.7,
+                   preempt_delay=2 if source("preempt delay").random() < 0.3 else 0)
 
 
 def possible_events(world):

@@ -25,6 +25,7 @@ class Service(NamedTuple):
     group_tracks: bool = False  # the sync group has the tracks, instead of each instance
     notify: tuple[str, ...] = ("notify",)  # `notify`, and `notify_states` for the four scripts of the states
     group_notifies: bool = False  # the sync group has notify scripts, besides its first instance
+    preempt_delay: int = 0  # seconds
 
     @property
     def group(self):
