@@ -24,6 +24,7 @@ class NovaModel:
         self.requests, self.first_request_at = [], None  # accepted evacuations
         self.guests = {}  # the destinations on which each instance runs
         self.stop_again = set()  # ids of migrations
+        self.refusals = {}  # the status and message with which Nova always refuses to evacuate an instance
         self.service = self.add_service(host)
 
     def touch(self, service):
@@ -68,10 +69,10 @@ class NovaModel:
         self.servers[name].update({"status": status} if status else {})
         self.record_host(name)
 
-    def fail(self, name, message):
+    def fail(self, name, message, details=""):
         """In the conductor, or on the destination after claim()."""
         self.migration(name)["status"] = "error" if self.migration(name)["status"] == "accepted" else "failed"
-        self.servers[name].update({"status": "ERROR", TASK: None, "fault": {"message": message}})
+        self.servers[name].update({"status": "ERROR", TASK: None, "fault": {"message": message, "details": details}})
 
     def power_off(self, name):
         self.guests[name].clear()
@@ -128,6 +129,8 @@ class NovaModel:
 
     def evacuate(self, server):
         """compute/api.py: the task state is not checked."""
+        if server["id"] in self.refusals:
+            return self.refusals[server["id"]]
         if "hw:tpm_version" in server["flavor"]["extra_specs"]:
             return 400, "not supported for this instance."
         if server["status"] not in ("ACTIVE", "SHUTOFF", "ERROR"):

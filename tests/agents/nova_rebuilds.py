@@ -172,6 +172,33 @@ def test_an_instance_with_a_vtpm_names_the_way_out(w):
     assert w.cluster.values == {}
 
 
+@pytest.mark.parametrize("status, message, cause", [
+    (400, "Feature not supported with Ports that have accelerators.", "an accelerator port"),
+    (409, "Feature not supported with instances that have shares.", "a Manila share")])
+def test_an_instance_with_a_share_or_an_accelerator_port_names_the_way_out(w, status, message, cause):
+    w.nova.add("a")
+    w.nova.refusals["a"] = status, message
+    w.nova.add("b")
+    w.nova.add("paused", "PAUSED")
+    w.run()
+    w.nova.finish("b")
+    finished, (problem, other) = w.run(30)
+    assert not finished and cause in problem and "`troupe evacuation abandon x1`" in problem
+    assert "abandon" not in other
+
+
+def test_a_missing_service_token_is_named(w):
+    for name, detail in (("a", "ConflictNovaUsingAttachment: Detach volume from instance a (HTTP 409)"),
+                         ("b", "Gateway Timeout (HTTP 504)")):
+        w.nova.add(name)
+        w.run()
+        w.nova.claim(name)
+        w.nova.fail(name, "ClientException", f"Traceback\ncinderclient.exceptions.ClientException: {detail}\n")
+    problem, other = w.run().problems
+    assert "service token" in problem and "[service_user]" in problem
+    assert other == "instance b: ClientException"
+
+
 def test_an_instance_may_be_deleted_during_its_rebuild(w):
     w.nova.add("a")
     w.run()

@@ -4,8 +4,8 @@ import time
 from typing import Dict, List, NamedTuple, Optional, Tuple
 
 from host_names import FencedHost, HostNames
-from instance_state import (Instance, awaits_destination, fault_of, has_vtpm, is_deleted, is_migrating, is_rebuilding,
-                            open_records, request_failed, request_is_open, task_of, was_stopped)
+from instance_state import (Instance, awaits_destination, fault_of, is_deleted, is_migrating, is_rebuilding,
+                            open_records, request_failed, request_is_open, task_of, tie_to_host, was_stopped)
 from nova_api import HOST, Nova, NovaError, Record
 from request_log import Request, RequestLog
 from troupe_api import Cluster
@@ -125,8 +125,9 @@ class Evacuation:
             self.nova.evacuate(name)
         except NovaError as error:
             attempts.error = str(error)
-            if error.status == 400 and has_vtpm(instance.server):
-                attempts.error += (" An instance with a vTPM can only start on its own host. When the others have "
+            tie = tie_to_host(instance.server, error)
+            if tie:
+                attempts.error += (f" An instance with {tie} can only start on its own host. When the others have "
                                    f"left, run `troupe evacuation abandon {self.task['node']}`")
             if error.is_final():
                 log.put(name, request._replace(after=None))

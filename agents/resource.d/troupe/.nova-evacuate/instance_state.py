@@ -4,7 +4,7 @@ Only the migration record tells the outcome of an evacuation. The destination st
 state first. It records the new host any time later, and until then Nova would accept a second request."""
 from typing import List, NamedTuple, Optional
 
-from nova_api import Record
+from nova_api import NovaError, Record
 from request_log import Request
 
 SUCCEEDED = ("done", "completed")  # `completed` after the source's nova-compute has restarted
@@ -17,6 +17,10 @@ def task_of(server: Record) -> str:
 
 
 def fault_of(server: Record) -> str:
+    # Nova's message for this fault is only "ClientException". Cinder's answer is in the traceback.
+    if "ConflictNovaUsingAttachment" in server.get("fault", {}).get("details", ""):
+        return ("Cinder refuses to detach its volume, because Nova sent no valid service token. Configure "
+                "[service_user] in nova.conf on all compute nodes, with a user that has the role `service`")
     return str(server.get("fault", {}).get("message", "the rebuild failed. See `openstack server event list`"))
 
 
@@ -78,3 +82,12 @@ def was_stopped(instance: Instance) -> bool:
 def has_vtpm(server: Record) -> bool:
     """The list of instances does not show a vTPM that only the image asks for."""
     return "hw:tpm_version" in server.get("flavor", {}).get("extra_specs", {})
+
+
+def tie_to_host(server: Record, refusal: NovaError) -> str:
+    """What makes Nova refuse every evacuation of the instance, if any. Only the refusal shows ports and shares."""
+    if refusal.status == 400 and has_vtpm(server):
+        return "a vTPM"
+    if "Ports that have accelerators" in str(refusal):
+        return "an accelerator port"
+    return "a Manila share" if "instances that have shares" in str(refusal) else ""
