@@ -12,6 +12,7 @@ ADMIN = {"name": "admin", "domain": {"id": "default"}}
 LOGIN = {"auth": {"identity": {"methods": ["password"], "password": {"user": {**ADMIN, "password": "CHANGE-ME"}}},
                   "scope": {"project": ADMIN}}}
 LIMIT = 300  # seconds
+SCHEDULERS = 3
 
 
 class Api:
@@ -63,7 +64,33 @@ class Api:
     def create_volume(self) -> dict[str, Any]:
         return self.create(CINDER, "/v3/volumes", "volume", {"size": 1}, "available")
 
-    def create_server(self, **more: str) -> dict[str, Any]:
+    def await_volume(self, volume: str, status: str, server: str) -> None:
+        """Fails as soon as Nova records an error for `server`. The volume would only return to its earlier status."""
+        def reached() -> bool:
+            actions = self.call("GET", NOVA, f"/v2.1/servers/{server}/os-instance-actions")["instanceActions"]
+            assert not actions[0]["message"], f"volume {volume} did not become {status}: {actions[0]}"
+            return bool(self.call("GET", CINDER, f"/v3/volumes/{volume}")["volume"]["status"] == status)
+
+        wait_for(f"the volume is {status}", reached, LIMIT, 2)
+
+    def attach_new_volume(self, server: str) -> str:
+        volume = str(self.create_volume()["id"])
+        self.call("POST", NOVA, f"/v2.1/servers/{server}/os-volume_attachments",
+                  {"volumeAttachment": {"volumeId": volume}})
+        self.await_volume(volume, "in-use", server)
+        return volume
+
+    def detach(self, server: str, volume: str) -> None:
+        self.call("DELETE", NOVA, f"/v2.1/servers/{server}/os-volume_attachments/{volume}")
+        self.await_volume(volume, "available", server)
+
+    def create_server_on_volume(self, **more: Any) -> dict[str, Any]:
+        volume = self.create_volume()["id"]
+        self.call("POST", CINDER, f"/v3/volumes/{volume}/action", {"os-set_bootable": {"bootable": True}})
+        disk = {"boot_index": 0, "uuid": volume, "source_type": "volume", "destination_type": "volume"}
+        return self.create_server(imageRef="", block_device_mapping_v2=[disk], **more)
+
+    def create_server(self, **more: Any) -> dict[str, Any]:
         if not self.template:
             image = self.call("POST", GLANCE, "/v2/images", {"disk_format": "raw", "container_format": "bare"})["id"]
             self.call("PUT", GLANCE, f"/v2/images/{image}/file", bytes(1024))
@@ -75,5 +102,6 @@ class Api:
     def services_are_up(self, compute_nodes: int) -> bool:
         """Whether the schedulers of Nova and Cinder know their hosts."""
         hosts = self.call("GET", NOVA, "/v2.1/os-hypervisors")["hypervisors"]
-        pools = self.call("GET", CINDER, "/v3/scheduler-stats/get_pools")["pools"]
-        return bool(pools) and [host["state"] for host in hosts] == ["up"] * compute_nodes
+        # Cinder's schedulers answer in turn, and one that has just started may know no pool for a minute.
+        pools = (self.call("GET", CINDER, "/v3/scheduler-stats/get_pools")["pools"] for _ in range(2 * SCHEDULERS))
+        return all(pools) and [host["state"] for host in hosts] == ["up"] * compute_nodes

@@ -15,7 +15,6 @@ from .cloud import Cloud
 from .image import PAUSE_FILE
 from .node import Node
 
-STATUSES = ("ACTIVE", "ACTIVE", "SHUTOFF")
 PAUSE = 15  # seconds
 HOST = "OS-EXT-SRV-ATTR:host"
 
@@ -25,12 +24,20 @@ def get(cloud: Cloud, path: str) -> Any:
 
 
 def create_servers(cloud: Cloud, host: Node) -> dict[str, str]:
-    """Returns the status of each."""
-    servers = {cloud.api.create_server(availability_zone=f"nova:{host.name}")["id"]: status for status in STATUSES}
-    for name in (name for name, status in servers.items() if status == "SHUTOFF"):
-        cloud.api.call("POST", api.NOVA, f"/v2.1/servers/{name}/action", {"os-stop": None})
-        cloud.wait("the instance is stopped", lambda: get(cloud, f"servers/{name}")["server"]["status"] == "SHUTOFF")
-    return servers
+    """One has a data volume, one boots from a volume, and one is stopped. Returns the status of each."""
+    with_volume, on_volume, stopped = (
+        create(availability_zone=f"nova:{host.name}")["id"]
+        for create in (cloud.api.create_server, cloud.api.create_server_on_volume, cloud.api.create_server))
+    cloud.api.attach_new_volume(with_volume)
+    cloud.api.call("POST", api.NOVA, f"/v2.1/servers/{stopped}/action", {"os-stop": None})
+    cloud.wait("the instance is stopped", lambda: get(cloud, f"servers/{stopped}")["server"]["status"] == "SHUTOFF")
+    return {with_volume: "ACTIVE", on_volume: "ACTIVE", stopped: "SHUTOFF"}
+
+
+def attachments(cloud: Cloud) -> list[tuple[str, str, str]]:
+    """The volume, the instance and the host of each attachment in Cinder."""
+    volumes = cloud.api.call("GET", api.CINDER, "/v3/volumes/detail")["volumes"]
+    return sorted((v["id"], each["server_id"], each["host_name"]) for v in volumes for each in v["attachments"])
 
 
 def evacuate(cloud: Cloud, client: Writer) -> set[str]:
@@ -88,14 +95,23 @@ def lose_host(cloud: Cloud, victim: Node, target: Node, meanwhile: Callable[[dic
         fenced, later = (datetime.datetime.fromisoformat(entries(each)[0]["at"]) for each in ("fenced", kind))
         return (later - fenced).total_seconds()
 
+    def has_ended() -> list[Any]:
+        failed = [m["instance_uuid"] for m in nova("os-migrations?status=failed")["migrations"]]
+        assert not failed, f"the rebuild of {failed} failed on the destination"
+        return entries("evacuation_ended", result="ok")
+
     servers = create_servers(cloud, victim)
+    attached = [(volume, name) for volume, name, host in attachments(cloud) if name in servers and host == victim.name]
+    assert len(attached) == 2, attachments(cloud)
     before = history()[-1]["index"]
     victim.crash()
     meanwhile(servers)
-    ended = cloud.wait("the evacuation is complete", lambda: entries("evacuation_ended", result="ok"))[0]
+    ended = cloud.wait("the evacuation is complete", has_ended)[0]
     for name, status in servers.items():
         server = nova(f"servers/{name}")["server"]
         assert (server["status"], server[HOST]) == (status, target.name), server
+    moved = [each for each in attachments(cloud) if each[1] in servers]
+    assert moved == [(volume, name, target.name) for volume, name in attached], moved
     cloud.wait(f"{victim.name} is back in service", lambda: entries("evacuation_cleared"))
     assert entries("action_requested", action="start")[0]["index"] > ended["index"], "nova-compute started too early"
     assert not nova(f"os-services?host={victim.name}")["services"][0]["forced_down"]
@@ -103,6 +119,8 @@ def lose_host(cloud: Cloud, victim: Node, target: Node, meanwhile: Callable[[dic
         rebuilds = [m["status"] for m in nova(f"os-migrations?instance_uuid={name}")["migrations"]]
         assert [status for status in rebuilds if not (may_fail and status == "error")] == ["completed"], rebuilds
         cloud.api.call("DELETE", api.NOVA, f"/v2.1/servers/{name}")
+    for volume, _ in attached:
+        cloud.api.call("DELETE", api.CINDER, f"/v3/volumes/{volume}")  # refused until Nova has detached it
     print(f"evacuation from {seconds_after_fencing('evacuation_started'):.1f} s "
           f"to {seconds_after_fencing('evacuation_ended'):.1f} s after fencing   ", end="")
     return {victim.name}

@@ -103,5 +103,6 @@ def add_layer(name: str, script: str, below: list[pathlib.Path], switch: network
 
 def layers(full: bool, switch: network.Switch) -> list[pathlib.Path]:
     core = add_layer("core", SMALL_CORE + "".join(blocks("Configure the core")), [PACKAGES], switch)
-    script = SMALL_SERVICES + "".join(blocks("Configure the other services")) + FAKE_BACKENDS
+    steps = blocks("Configure the other services") + blocks("Configure the service token")
+    script = SMALL_SERVICES + "".join(steps) + FAKE_BACKENDS
     return add_layer("pause", PAUSING_DRIVER, add_layer("services", script, core, switch), switch) if full else core

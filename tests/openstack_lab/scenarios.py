@@ -91,9 +91,11 @@ FULL_FAULTS: dict[str, dict[str, Fault]] = {
 
 
 def check_other_services(cloud: Cloud) -> None:
-    server, volume = cloud.api.create_server(), cloud.api.create_volume()
-    cloud.api.call("DELETE", api.NOVA, f"/v2.1/servers/{server['id']}")
-    cloud.api.call("DELETE", api.CINDER, f"/v3/volumes/{volume['id']}")
+    server = cloud.api.create_server()["id"]
+    volume = cloud.api.attach_new_volume(server)
+    cloud.api.detach(server, volume)
+    cloud.api.call("DELETE", api.NOVA, f"/v2.1/servers/{server}")
+    cloud.api.call("DELETE", api.CINDER, f"/v3/volumes/{volume}")
 
 
 def try_fault(cloud: Cloud, client: Writer, fault: Fault) -> str:
