@@ -13,8 +13,8 @@ from project import PACKAGES, SOURCE
 
 BASE = SOURCE / "build-other/machine-packages"
 INSTALLED = ("ansible-core", "gawk", "iputils-ping", "openssh-server", "resource-agents", "rpm", "sudo")
-DOWNLOADED = ("curl", "dnf", "firewalld", "nftables", "pacemaker", "pacemaker-cli-utils", "policycoreutils",
-              "redis-server", "selinux-policy-default", "ufw")
+DOWNLOADED = ("curl", "dnf", "firewalld", "needrestart", "nftables", "pacemaker", "pacemaker-cli-utils",
+              "policycoreutils", "redis-server", "selinux-policy-default", "ufw")
 APT = "DEBIAN_FRONTEND=noninteractive apt-get -qy"
 SYSTEM = ("Provides: /bin/sh, /usr/bin/pgrep, coreutils, findutils, gawk, grep, systemd, "
           "libc.so.6(GLIBC_2.34)(64bit), libgcc_s.so.1()(64bit)\n%description\n%files\n")

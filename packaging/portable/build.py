@@ -14,9 +14,10 @@ from linking import run
 
 HERE = Path(__file__).resolve().parent
 PACKAGES = ("troupe", "troupe-server", "troupe-simulator", "troupe-pacemaker-commands")
-DEBIAN_ONLY = ("DEBIAN", "needrestart", "lintian", "changelog*", "copyright")
+DEBIAN_ONLY = ("DEBIAN", "lintian", "changelog*", "copyright")
 # Debian's path: the path on other systems.
 MOVED = {"lib/systemd": "usr/lib/systemd", "usr/share/zsh/vendor-completions": "usr/share/zsh/site-functions"}
+NEEDRESTART = "etc/needrestart/conf.d/troupe.conf"
 
 
 def stage_files(source: Path, build: Path, stage: Path) -> None:
@@ -46,6 +47,7 @@ def make_tarball(stage: Path, tree: Path, out: Path) -> None:
     for unit in tree.glob("lib/systemd/system/*.service"):
         text = unit.read_text().replace("=/usr/sbin/troupe", "=/usr/local/sbin/troupe")
         unit.write_text(text.replace("=/usr/libexec/troupe", "=/usr/local/libexec/troupe"))
+    shutil.copy(stage / "troupe-server" / NEEDRESTART, tree / "share/troupe/needrestart.conf")
     shutil.copy(HERE / "install", tree)
     (tree / "share/troupe/tarball").write_text(tree.name + "\n")  # identifies the installed version
     linking.check(tree)
@@ -57,7 +59,9 @@ def rpm_file_list(root: Path) -> str:
     lines = ["%defattr(-,root,root,-)"]
     for path in sorted(root.rglob("*")):
         name = f"/{path.relative_to(root)}"
-        if not path.is_dir():
+        if name == f"/{NEEDRESTART}":
+            lines.append(f"%config(noreplace) {name}")
+        elif not path.is_dir():
             lines.append(f"%license {name}" if name.startswith("/usr/share/licenses/") else name)
         elif "troupe" in name or name.endswith(".service.d"):  # the other directories belong to the system
             lines.append(f"%dir {name}")

@@ -7,12 +7,13 @@ from pathlib import Path
 from linking import PackagingError, run
 
 HEADER_ONLY = ("libcli11-dev", "nlohmann-json3-dev")
+GLIBC = "libc6"  # only in libexec/troupe/standalone
 COMMON = Path("/usr/share/common-licenses")
 INTRODUCTION = """Troupe is licensed under Apache-2.0 (LICENSE). It includes code from the Debian packages below.
 PACKAGE.copyright has the terms of each, and common-licenses/ has the texts that those files refer to.
 Get the source code with `apt-get source SOURCE=VERSION` on Debian 12.
-libstdc++ is that of the compiler, GCC {gcc}. Its source code is at https://gcc.gnu.org/, and its terms
-are in libstdc++6.copyright. All libraries are unchanged.
+libstdc++ and libgcc_s are those of the compiler, GCC {gcc}. Their source code is at https://gcc.gnu.org/,
+and their terms are in libstdc++6.copyright. The code of all libraries is unchanged.
 
 PACKAGE SOURCE=VERSION
 """
@@ -26,7 +27,7 @@ def package_of(library: Path) -> str:
 def collect(libraries: Iterable[Path], gcc: str, source: Path, target: Path) -> None:
     (target / COMMON.name).mkdir(parents=True)
     shutil.copy(source / "LICENSE", target)
-    packages = sorted({*map(package_of, libraries), *HEADER_ONLY})
+    packages = sorted({*map(package_of, libraries), *HEADER_ONLY, GLIBC})
     for package in (*packages, "libstdc++6"):
         terms = Path("/usr/share/doc") / package / "copyright"
         if not terms.exists():

@@ -12,6 +12,7 @@ NEWEST = {"GLIBC": GLIBC, "GCC": "7.0.0"}
 SYSTEM_LIBRARY = re.compile(r"(ld-linux.*|lib(c|m|dl|rt|pthread|gcc_s))\.so\.\d+")
 LIBRARIES = Path("usr/lib/troupe")
 RUNTIME = "libstdc++.so.6"  # the Debian packages already have it in LIBRARIES
+STANDALONE = "libexec/troupe/standalone/lib/*"  # brings its own glibc, so it runs anywhere as it is
 
 
 class PackagingError(Exception):
@@ -27,8 +28,10 @@ def run(*command: str | Path, cwd: Path | None = None) -> str:
 
 
 def elf_files(root: Path) -> list[Path]:
+    """The programs and libraries that use the system's glibc."""
     return [path for path in sorted(root.rglob("*"))
-            if path.is_file() and not path.is_symlink() and path.read_bytes().startswith(b"\x7fELF")]
+            if path.is_file() and not path.is_symlink() and not path.match(STANDALONE)
+            and path.read_bytes().startswith(b"\x7fELF")]
 
 
 def link_command(build: Path, name: str) -> list[str]:

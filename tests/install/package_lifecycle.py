@@ -1,6 +1,8 @@
 """Installs, upgrades and removes each kind of package on a lab machine. Needs root and the results of tools/package."""
 import json
+import os
 import re
+import shutil
 
 import pytest
 
@@ -17,6 +19,10 @@ STEPS = {
     "tarball": ("umask 077; tar -xf *.tar.gz; troupe-*/install; troupe-pacemaker-commands enable", "troupe-*/install",
                 "troupe-*/install --remove"),
 }
+# Mounts as for Masakari's host monitor, in a root directory that has a shell and no library.
+CONTAINER = """mkdir -p box/bin box/usr/local/sbin box/run/troupe; mv busybox box/bin/sh
+mount --bind -o ro {prefix}/libexec/troupe/standalone box/usr/local/sbin
+mount --bind -o ro /run/troupe box/run/troupe"""
 PACEMAKER_CLI = """%description
 %install
 mkdir -p %{buildroot}/usr/sbin
@@ -71,6 +77,56 @@ def test_a_service_outlives_the_upgrade_and_stops_at_removal(m, kind):
     assert m.must("find /usr /etc/systemd -name '*troupe*' -o -lname '*troupe*'; dpkg-divert --list '*troupe*'") == ""
     assert m.path("/etc/troupe/identity.key").exists()
     assert m.must("find /run/systemd/system -name '*troupe*'; systemctl start web") == ""
+
+
+def start_node(m, kind):
+    if kind == "rpm":
+        m.imitate_rpm_system()
+    m.must(STEPS[kind][0])
+    m.form_cluster(SERVICE)
+    m.wait_until_running("web")
+
+
+@pytest.mark.parametrize("kind", STEPS)
+def test_the_standalone_commands_stay_mounted_through_an_upgrade(m, kind):
+    def check_answers():
+        assert re.search('<node name="n1".* online="true"', m.must("chroot box crm_mon -X"))
+        assert re.search('<node_state .*uname="n1".* crmd="online"', m.must("chroot box cibadmin --query"))
+        assert "S_IDLE" in m.must("chroot box crmadmin -S n1")
+
+    start_node(m, kind)
+    shutil.copy(shutil.which("busybox"), m.path("/root/busybox"))
+    m.must(CONTAINER.format(prefix="/usr/local" if kind == "tarball" else "/usr"))
+    check_answers()
+    with open(m.path("/root/box/usr/local/sbin/lib/program"), "rb") as old:  # keeps its inode number in use
+        m.must(STEPS[kind][1])
+        assert not os.path.samestat(os.fstat(old.fileno()), os.stat(old.name))
+    check_answers()
+    m.must("systemctl stop trouped")
+    assert "Connection to cluster failed" in m.run("chroot box crm_mon -X").stderr
+    m.must("systemctl start trouped")
+    m.wait_until_running("web")
+    check_answers()
+
+
+@pytest.mark.parametrize("kind", STEPS)
+def test_needrestart_spares_the_daemon(m, kind):
+    def pids():
+        return m.must("systemctl show --value --property MainPID trouped troupe-metrics").split()
+
+    start_node(m, kind)
+    m.must(f"{APT} install needrestart; systemctl start troupe-metrics")
+    daemon, exporter = pids()
+    m.must("libc=$(realpath /lib/*/libc.so.6); cp $libc $libc.new; mv $libc.new $libc; needrestart -l -r a")
+    assert pids()[0] == daemon and pids()[1] != exporter
+    m.must(STEPS[kind][2])
+    assert m.must("find /etc/needrestart -name '*troupe*'") == ""
+
+
+def test_the_tarball_keeps_an_administrators_needrestart_file(m):
+    path = "/etc/needrestart/conf.d/troupe.conf"
+    m.must(f"install -D /dev/stdin {path} <<<'# mine'; {STEPS['tarball'][0]}; {STEPS['tarball'][2]}")
+    assert m.path(path).read_text() == "# mine\n"
 
 
 def test_the_rpm_follows_changes_of_pacemaker(m):

@@ -31,12 +31,12 @@ def test_the_tarball_has_units_pages_and_licences(tree):
     assert "ExecStart=/usr/local/sbin/trouped\n" in (tree / "lib/systemd/system/trouped.service").read_text()
     for name in ("lib/systemd/system/sbd.service.d/10-troupe.conf", "share/man/man1/troupe.1.gz",
                  "share/man/man8/trouped.8.gz", "share/doc/troupe/docs/guide/install.md",
-                 "share/troupe/selinux/troupe.cil",
+                 "share/troupe/selinux/troupe.cil", "libexec/troupe/standalone/crm_mon",
                  "lib/firewalld/services/troupe.xml", "share/troupe/ansible/site.yml",
                  "share/troupe/ansible/roles/troupe/library/troupe_config.py"):
         assert (tree / name).is_file(), name
     for name in ("LICENSE", "libcaf-core*.copyright", "libstdc++6.copyright", "libcli11*", "libmnl0.copyright",
-                 "common-licenses/GPL"):
+                 "libc6.copyright", "common-licenses/GPL"):
         assert list(tree.glob(f"share/licenses/troupe/{name}")), name
 
 
@@ -45,7 +45,8 @@ def test_the_rpms_have_the_same_files_and_provide_no_library(tree, folder):
         return subprocess.check_output(["rpm", "--dbpath", folder, "-qp", option, *PACKAGES.glob("*.rpm")], text=True)
     files = {str(path.relative_to(tree)) for path in tree.rglob("*") if not path.is_dir()}
     packaged = {name.removeprefix("/usr/") for name in query("--list").split()}
-    assert files - packaged == {"install", "share/troupe/tarball"}
+    assert files - packaged == {"install", "share/troupe/tarball", "share/troupe/needrestart.conf"}
+    assert "/etc/needrestart/conf.d/troupe.conf" in query("--configfiles").split()
     assert ".so" not in query("--provides") and "libc.so.6(GLIBC_2.34)(64bit)" in query("--requires")
 
 
