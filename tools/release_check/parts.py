@@ -182,6 +182,7 @@ def openstack(tree: Tree) -> list[Step]:
 
     monitor = "tests/machines/compute_nodes.py"
     return [*in_turn("openstack", [*map(fault, OPENSTACK_FAULTS), fault("evacuate", "--full")]),
+            script("openstack/kolla", "tools/test-services kolla", HOUR),
             Step("openstack/masakari", pytest("--manual", "-m", "manual", monitor), 30 * MINUTE, (BUILD,))]
 
 

@@ -1,0 +1,1 @@
+"""docs/recipes/kolla-ansible.md on lab machines. `tools/test-services kolla` runs it."""
