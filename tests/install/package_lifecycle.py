@@ -98,6 +98,8 @@ def test_the_standalone_commands_stay_mounted_through_an_upgrade(m, kind):
     shutil.copy(shutil.which("busybox"), m.path("/root/busybox"))
     m.must(CONTAINER.format(prefix="/usr/local" if kind == "tarball" else "/usr"))
     check_answers()
+    assert "permission denied" in m.run("chroot --userspec=4242:4242 box crm_mon -X").stderr
+    m.must("chroot --userspec=4242:$(stat -c %g /run/troupe/control.sock) box crm_mon -X")
     with open(m.path("/root/box/usr/local/sbin/lib/program"), "rb") as old:  # keeps its inode number in use
         m.must(STEPS[kind][1])
         assert not os.path.samestat(os.fstat(old.fileno()), os.stat(old.name))
@@ -116,6 +118,7 @@ def test_needrestart_spares_the_daemon(m, kind):
 
     start_node(m, kind)
     m.must(f"{APT} install needrestart; systemctl start troupe-metrics")
+    wait_for("the exporter has loaded glibc", lambda: "libc.so" in m.run("pmap $(pgrep -x troupe-metrics)").stdout)
     daemon, exporter = pids()
     m.must("libc=$(realpath /lib/*/libc.so.6); cp $libc $libc.new; mv $libc.new $libc; needrestart -l -r a")
     assert pids()[0] == daemon and pids()[1] != exporter
