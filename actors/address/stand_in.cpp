@@ -166,9 +166,9 @@ bool stand_in::must_yield(entry& e, instant now) {
     return loses || now >= *e.conflict_since + longest_conflict;
   }
   if (view_.is_first || arp_of(e).peer_answers() < answers_until_conflict) return false;
-  // When a split heals, ARP can pass before the claims do. Nodes that have begun together need not wait for those.
+  // Nodes that have begun together need not wait for the claims.
   const bool may_be_senior = view_.knows_seniority && arp_of(e).answered_since() > e.active_since + view_.length;
-  return !may_be_senior || arp_of(e).answered_for(now) >= longest_conflict;
+  return !may_be_senior || arp_of(e).answered_for(now) >= claims_follow_within;
 }
 
 obstacle stand_in::against_keeping(entry& e, instant now) {
@@ -291,6 +291,8 @@ void stand_in::set_deadline(instant now) {
   consider(together_at_ + round_limit(view_.length));
   consider(together_at_ + grant_time(view_.length));
   consider(begins_from());
+  for (const auto& [name, e] : entries_)
+    if (e.arp.peer_answers() > 0) consider(e.arp.answered_since() + claims_follow_within);
   if (is_late(now) && !is_asking_) consider(asked_at_ + ask_interval(now));
 }
 

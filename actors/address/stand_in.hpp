@@ -20,6 +20,10 @@ namespace troupe::address {
 // If both still serve after this time, the node that should yield cannot hear the other, which then yields instead.
 inline constexpr duration longest_conflict = std::chrono::milliseconds{2500};
 
+// When a split heals, ARP can pass this long before the claims do. With the pause between two requests, a conflict that
+// only ARP shows still ends within three seconds.
+inline constexpr duration claims_follow_within = std::chrono::milliseconds{1750};
+
 struct arp_round {
   std::vector<agents::address::neighbour_question> questions;
   duration wait{};

@@ -113,14 +113,14 @@ TEST_CASE("a pair keeps its promises with each link cut in each direction" * doc
   check_all({1, 2, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15});
 }
 
-TEST_CASE("when only ARP returns after a total split, the second node yields within five seconds") {
+TEST_CASE("when only ARP returns after a total split, the second node yields within three seconds") {
   for (std::size_t voter = 0; voter < 2; ++voter) {
     auto w = running_pair(voter, 1);
     cut(w, 0b1111);
     w.pass(10s);
     REQUIRE((w.serves(0) && w.serves(1)));
     cut(w, 0b0011);
-    w.pass(5s);
+    w.pass(3s);
     CHECK(w.serves(0));
     CHECK_FALSE(w.serves(1));
     CHECK(w.nobody == 0ms);
@@ -129,7 +129,7 @@ TEST_CASE("when only ARP returns after a total split, the second node yields wit
 
 TEST_CASE("when a total split heals, the node that has served throughout keeps the address") {
   for (const auto what : {fault::none, fault::reboot, fault::restart, fault::power_cut})
-    for (const auto claims_are_late_by : {0ms, 2000ms})
+    for (const auto claims_are_late_by : {0ms, 1500ms})
       for (unsigned bits = 0; bits < 8; ++bits) {
         const std::size_t voter = bits & 1U, holder = (bits >> 1U) & 1U, other = 1 - holder;
         INFO(fmt::format("fault {}, bits {:03b}, late by {} ms", static_cast<int>(what), bits, claims_are_late_by.count()));

@@ -313,15 +313,15 @@ TEST_CASE("notify becomes four hooks on the first member, after the scripts of t
                     "vrrp_sync_group g {\ngroup { vip w }\nnotify /bin/y\nnotify_master /bin/m\n}");
   CHECK(named(c, "w").hooks.empty());
   CHECK(named(c, "vip").hooks ==
-        std::vector<config::hook>{{{state::active}, {"/bin/m"}},
-                                  {{state::active}, {"/bin/x", "own", "INSTANCE", "vip", "MASTER", "0"}},
-                                  {{state::backup}, {"/bin/x", "own", "INSTANCE", "vip", "BACKUP", "0"}},
-                                  {{state::fault}, {"/bin/x", "own", "INSTANCE", "vip", "FAULT", "0"}},
-                                  {{state::stopped}, {"/bin/x", "own", "INSTANCE", "vip", "STOP", "0"}},
-                                  {{state::active}, {"/bin/y", "GROUP", "g", "MASTER", "0"}},
-                                  {{state::backup}, {"/bin/y", "GROUP", "g", "BACKUP", "0"}},
-                                  {{state::fault}, {"/bin/y", "GROUP", "g", "FAULT", "0"}},
-                                  {{state::stopped}, {"/bin/y", "GROUP", "g", "STOP", "0"}}});
+        std::vector<config::hook>{imported({state::active}, {"/bin/m"}),
+                                  imported({state::active}, {"/bin/x", "own", "INSTANCE", "vip", "MASTER", "0"}),
+                                  imported({state::backup}, {"/bin/x", "own", "INSTANCE", "vip", "BACKUP", "0"}),
+                                  imported({state::fault}, {"/bin/x", "own", "INSTANCE", "vip", "FAULT", "0"}),
+                                  imported({state::stopped}, {"/bin/x", "own", "INSTANCE", "vip", "STOP", "0"}),
+                                  imported({state::active}, {"/bin/y", "GROUP", "g", "MASTER", "0"}),
+                                  imported({state::backup}, {"/bin/y", "GROUP", "g", "BACKUP", "0"}),
+                                  imported({state::fault}, {"/bin/y", "GROUP", "g", "FAULT", "0"}),
+                                  imported({state::stopped}, {"/bin/y", "GROUP", "g", "STOP", "0"})});
   CHECK(differences(c).empty());
 }
 

@@ -105,7 +105,7 @@ TEST_CASE("an address does not start without its interface, and a start that cam
   w.log.stop("vip", "n1");
   w.log.done("vip", "n1");
   for (const auto* node : {"n1", "n2", "n3"}) report(node, true);
-  CHECK(w.at("vip").empty());
+  CHECK(w.at("vip") == "-");
   report("n2", false);
   CHECK(w.at("vip") == "n2");
   report("n1", false);
