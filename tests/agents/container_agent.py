@@ -155,6 +155,14 @@ def test_a_life_with_variables_and_a_limit(c):
     assert c.ended_cleanly() and c.names() == []
 
 
+def test_a_drill_needs_the_image_unless_the_options_pull_it(c):
+    drill = "OCF_CHECK_LEVEL=10"
+    assert c.call("validate-all", drill) == 0
+    assert c.call("validate-all", image="localhost/absent") == 0
+    assert c.call("validate-all", drill, image="localhost/absent") == 1 and "is not on this node" in c.reason()
+    assert c.call("validate-all", drill, image="localhost/absent", options="--pull=missing") == 0
+
+
 def test_data_is_never_left_in_a_new_or_temporary_place(c):
     for params, text in (({"storage": "/run/data/db:/data"}, "/run/data/db does not exist"),
                          ({"options": "-v /run/data/db:/db"}, "/run/data/db does not exist"),
