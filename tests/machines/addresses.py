@@ -65,7 +65,7 @@ def run(node, *command):
 
 
 def output_of(node, *command):
-    return subprocess.run([*inside(node), *command], check=True, timeout=DEADLINE, capture_output=True, text=True).stdout
+    return subprocess.check_output([*inside(node), *command], timeout=DEADLINE, text=True)
 
 
 def await_health(c):

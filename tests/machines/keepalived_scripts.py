@@ -22,7 +22,7 @@ def script(c, name, text):
     return path
 
 
-def install(c, instance, before="", address=f"{IP}/24"):
+def install(c, instance, before="", address=f"{IP}/24", differences=0):
     """Imports a site that prefers n1, then n2."""
     path = c.folder / "site.conf"
     path.write_text(f"global_defs {{\n script_user root\n}}\n{before}\nvrrp_instance vip {{\n interface eth0\n"
@@ -30,7 +30,7 @@ def install(c, instance, before="", address=f"{IP}/24"):
                     f" virtual_ipaddress {{\n {address}\n }}\n{instance}\n}}\n")
     result = c.folder / "addresses.toml"
     assert c.run("import-keepalived", *(f"{name}={path}" for name in c.nodes), "-o", result).status == 0
-    assert "# differs" not in result.read_text()
+    assert result.read_text().count("# differs") == differences
     c["n1"].order("apply", "--add", result)
 
 
@@ -61,7 +61,7 @@ def test_plain_scripts_run_and_a_notify_script_may_exit_with_1(c):
     check = script(c, "check", "#/bin/sh\n[ ! -e /run/dead ]\n")
     notify = script(c, "notify", "echo $3 >>/run/calls\nexit 1\n")
     site = tracking(check)
-    install(c, f"{site['instance']}\nnotify {notify}", site["before"], f"{IP}/24 label eth0:1")
+    install(c, f"{site['instance']}\nnotify {notify}", site["before"], f"{IP}/24 label eth0:1", differences=2)
     await_holder(c, "n1")
     (interface,) = json.loads(output_of(c["n1"], "ip", "-4", "-json", "address", "show", "eth0"))
     assert {each["local"]: each["label"] for each in interface["addr_info"]}[IP] == "eth0:1"

@@ -113,8 +113,8 @@ struct site {
   bool is_pair = false;
 };
 
-// The scores of a group's members add up. Only the first member has the tracks, the stickiness, the delay and the hooks,
-// so they count once.
+// The scores of a group's members add up. Only the first member has the tracks, the stickiness, the delay and the
+// hooks, so they count once.
 void add_service(const service& s, const site& whole, names& known, config::cluster& out, notes& found) {
   const auto addresses = addresses_of(s, found);
   const auto& first = s.candidates.front().first();

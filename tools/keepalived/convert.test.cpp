@@ -194,7 +194,7 @@ TEST_CASE("a track that differs between nodes is tested only by its own nodes") 
 TEST_CASE("a script that stops Keepalived is a difference, and one that cannot be read is a note") {
   const auto notes_for = [](const std::string& command, const std::string& text, note_kind kind) {
     const auto file = "global_defs { script_user root }\n" + with_script("script \"" + command + "\"");
-    const auto c = convert({{"n1", "n1/a", "n1"}}, in_memory({{"n1/a", file}, {"n1/bin/check", text}}));
+    const auto c = convert({{"n1", "n1/a", "n1"}}, in_memory({{"n1/a", file}, {"n1/bin/check", "#!/bin/sh\n" + text}}));
     return std::ranges::count(reported(c.found, kind), "n1/a:2 vrrp_script");
   };
   for (const auto* command : {"/etc/keepalived/bin/check", "/bin/bash -e /etc/keepalived/bin/check"}) {
@@ -401,6 +401,19 @@ TEST_CASE("nothing is dropped silently") {
   for (const auto* ignored : {"a:5 priority", "a:8 track_script"})
     CHECK(std::ranges::contains(reported(c.found, note_kind::remark), ignored));
   CHECK(reported(c.found, note_kind::not_needed) == texts{"a:6 garp_master_delay", "a:16 vrrp_script"});
+}
+
+TEST_CASE("a script that Keepalived does not run is a difference") {
+  const auto differences_for = [](const std::string& command, const std::string& text) {
+    const auto file = with_script("script \"" + command + "\"", "s", "notify \"" + command + "\"");
+    return differences(convert({{"n1", "a", "n1"}, {"n2", "a", "n2"}}, in_memory({{"a", file}, {"check", text}})))
+        .size();
+  };
+  CHECK(differences_for("/opt/check -v", "#/bin/sh\nexit 1") == 4);
+  CHECK(differences_for("/opt/check -v", "#!/bin/sh\nexit 1") == 0);
+  CHECK(differences_for("/opt/check", "\177ELF") == 0);
+  CHECK(differences_for("/bin/sh /opt/check", "exit 1") == 0);
+  CHECK(differences(of(with_script("script /bin/x\nuser 65534"))) == texts{"a:1 vrrp_script", "b:1 vrrp_script"});
 }
 
 TEST_CASE("a setting without an effect in Keepalived is no difference") {

@@ -20,7 +20,7 @@ bool looks_like_shell(const std::string& word) {
 bool is_user_name(const std::string& name) {
   const auto is_allowed = [](unsigned char c) { return c > ' ' && c < 0x7f && c != ':' && c != '/'; };
   return !name.empty() && name.size() <= config::max_user_name && !name.starts_with('-') &&
-         std::ranges::all_of(name, is_allowed);
+         std::ranges::all_of(name, is_allowed) && name.find_first_not_of("0123456789") != std::string::npos;
 }
 
 } // namespace script_commands

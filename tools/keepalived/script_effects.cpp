@@ -57,7 +57,19 @@ std::optional<std::string> copy_of(const std::string& path, const node_file& mai
   return text ? std::optional(std::move(*text)) : std::nullopt;
 }
 
-enum class verdict : std::uint8_t { harmless, unread, stops_keepalived };
+enum class verdict : std::uint8_t { harmless, unread, lacks_interpreter, stops_keepalived };
+
+// Only a Keepalived that is built with libmagic passes such a file to a shell.
+bool lacks_interpreter(const std::string& command, const node_file& main, const file_access& files) {
+  const auto words = split(command, braces::are_text).tokens;
+  if (words.empty() || !words.front().text.starts_with('/') || is_system_program(words.front().text)) return false;
+  const auto text = copy_of(words.front().text, main, files);
+  return text && !text->starts_with("#!") && !text->starts_with("\177ELF");
+}
+
+constexpr auto no_interpreter =
+    "its first line does not begin with #!. Debian's Keepalived never runs such a script, "
+    "and counts it as successful. Troupe runs it with /bin/sh. Test the script, or remove it";
 
 verdict examine(const std::string& command, const node_file& main, const file_access& files) {
   bool stops = may_stop_keepalived(command), is_unread = false, is_program = true;
@@ -72,6 +84,7 @@ verdict examine(const std::string& command, const node_file& main, const file_ac
                   word.text.ends_with("sudo") || word.text.find("python") != std::string::npos);
   }
   if (stops) return verdict::stops_keepalived;
+  if (lacks_interpreter(command, main, files)) return verdict::lacks_interpreter;
   return is_unread ? verdict::unread : verdict::harmless;
 }
 
@@ -80,10 +93,16 @@ void report_tracked(const script& s, verdict is, notes& found) {
   if (is == verdict::stops_keepalived)
     report(note_kind::differs,
            "it seems to stop Keepalived, which moves no address in Troupe. Make it exit with 1 instead");
+  else if (is == verdict::lacks_interpreter)
+    report(note_kind::differs, no_interpreter);
   else if (is == verdict::unread)
     report(note_kind::remark,
-           "the script is not in the node's directory, and was not examined. It must report a failure "
-           "by its exit code, and not by stopping Keepalived");
+           "the script is not in the node's directory, and was not examined. It must begin with #!, and report a "
+           "failure by its exit code and not by stopping Keepalived");
+  found.add(
+      note_kind::remark, s.at, "tracked scripts",
+      "Keepalived ignores a script that is missing, is not executable or has an unknown user. In Troupe its track "
+      "fails. Check `journalctl -u keepalived` on each node");
 }
 
 void report_notify(const notify_script& s, verdict is, notes& found) {
@@ -91,10 +110,12 @@ void report_notify(const notify_script& s, verdict is, notes& found) {
     found.add(note_kind::differs, s.at, s.keyword,
               "it seems to stop or restart Keepalived, which moves no address in Troupe. Remove that command, and "
               "let a `track` fail instead");
+  else if (is == verdict::lacks_interpreter)
+    found.add(note_kind::differs, s.at, s.keyword, no_interpreter);
   else if (is == verdict::unread)
     found.add(note_kind::remark, s.at, "notify scripts",
-              "the script is not in the node's directory, and was not examined. It must not stop or restart "
-              "Keepalived");
+              "the script is not in the node's directory, and was not examined. It must begin with #!, and must not "
+              "stop or restart Keepalived");
 }
 
 } // namespace script_effects

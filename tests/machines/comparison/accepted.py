@@ -120,9 +120,8 @@ NOPREEMPT_AFTER_QUORUM = ("docs/guide/from-keepalived.md",
                           "When quorum returns, `nopreempt` does not decide which node gets them.")
 
 
-def has_other_holder_from_now_on(context):
-    """Quorum may return, and Keepalived keeps a master that does not have the highest priority."""
+def may_have_other_holder_from_now_on(context):
+    """Quorum may return, and the node that gets the addresses then keeps them."""
     world = context.world
-    return lacks_quorum(context.previous) and len(world.connected) > 1 and any(
-        master != max(world.candidates(service), key=world.candidates(service).get, default=None)
-        for service, master in zip(world.services, world.masters))
+    return lacks_quorum(context.previous) and len(world.connected) > 1 and not all(
+        service.preempt for service in world.services)

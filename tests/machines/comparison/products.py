@@ -2,7 +2,7 @@
 import re
 import shlex
 
-from .accepted import has_other_holder_from_now_on, lacks_quorum
+from .accepted import may_have_other_holder_from_now_on, lacks_quorum
 from .configuration import ADVERT_INTERVAL
 from .differences import Context, compare, describe
 from .machines import Machines, Source
@@ -126,7 +126,7 @@ def run_troupe(make_lab, scenario, reference, edit=lambda text: text):
     for event, wanted in zip((None, *scenario.events), reference, strict=True):
         if event:
             context = context.after(event)
-            if has_other_holder_from_now_on(context):
+            if may_have_other_holder_from_now_on(context):
                 return
             machines.apply(event, context.world)
         step = machines.settle(agrees, LAST_TROUPE_QUIET if wanted is reference[-1] else TROUPE_QUIET)
