@@ -32,7 +32,8 @@ std::optional<std::string> hook_failure_in(const config::hook& hook, const agent
   if (const auto* refused = std::get_if<agents::not_started>(&how))
     return agents::sentence("cannot run " + refused->reason);
   auto end = std::get<agents::exited>(how);
-  if (!end.timed_out && (end.status == 0 || (hook.ignore_exit_code && !is_start_failure(end.status)))) return std::nullopt;
+  if (!end.timed_out && (end.status == 0 || (hook.ignore_exit_code && !is_start_failure(end.status))))
+    return std::nullopt;
   // Before the output is cut into lines, so that no part of a password remains.
   for (auto* text : {&end.output, &end.error_output}) *text = passwords.masked_values_in(*text);
   const auto cause = end.timed_out ? "timed out" : "exit code " + std::to_string(end.status);

@@ -132,7 +132,8 @@ TEST_CASE("when a total split heals, the node that has served throughout keeps t
     for (const auto claims_are_late_by : {0ms, 1500ms})
       for (unsigned bits = 0; bits < 8; ++bits) {
         const std::size_t voter = bits & 1U, holder = (bits >> 1U) & 1U, other = 1 - holder;
-        INFO(fmt::format("fault {}, bits {:03b}, late by {} ms", static_cast<int>(what), bits, claims_are_late_by.count()));
+        INFO(fmt::format("fault {}, bits {:03b}, late by {} ms", static_cast<int>(what), bits,
+                         claims_are_late_by.count()));
         auto w = running_pair(voter, holder, bits >= 4);
         cut(w, 0b1111);
         if (what == fault::power_cut) { // the holder boots first, and stands in too

@@ -47,9 +47,10 @@ void stand_in::measure(entry& e, const service& has, instant now) {
   }
   const bool counts_as_served = e.is.here == logged::running || (e.is.here == logged::no && !has_log(now));
   if (e.has.is_active) e.missed_log = !e.gap.is_empty() || (counts_as_served && !has.is_stopped);
-  const auto own_cause = is_shutting_down_ || is_leaving_ ? gap_cause::shutdown
-                         : e.is.unfit != obstacle::none   ? gap_cause::unfit
-                                                          : gap_cause::no_quorum;
+  const bool was_removed = has_log(now) && e.ordered == order_kind::serve && !e.was_absent && !has.is_stopped;
+  const auto own_cause = is_shutting_down_ || is_leaving_              ? gap_cause::shutdown
+                         : e.is.unfit != obstacle::none || was_removed ? gap_cause::unfit
+                                                                       : gap_cause::no_quorum;
   e.gap.begin(e.served_at, e.served_last ? own_cause : gap_cause::peer);
 }
 

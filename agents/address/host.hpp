@@ -46,7 +46,7 @@ struct address_status {
   link_status link{};   // of the interface that has the address, or would get it
   // Of that interface. Both are empty if it uses neither ARP nor neighbour discovery.
   std::string mac{};
-  std::string own_ip{}; // one that stays on this machine; may be empty
+  std::string own_ip{};  // one that stays on this machine; may be empty
   std::string refusal{}; // why add() would fail on an existing interface; only for `with_refusals`
   bool operator==(const address_status&) const = default;
 };

@@ -261,14 +261,16 @@ result<void> interfaces::check_add(const link& on, const ip_address& ip, std::ui
                               "`interface`, or use the prefix length {}",
                               own->ip.text(), own->prefix, ip.bits()));
   if (ip.is_v6 && !on.takes_ipv6)
-    return refuse(fmt::format("IPv6 is disabled. Set net.ipv6.conf.{}.disable_ipv6 = 0", on.name));
+    return refuse(
+        fmt::format("IPv6 is disabled. Set net.ipv6.conf.{}.disable_ipv6 = 0, and an MTU of at least 1280", on.name));
   return {};
 }
 
 result<void> interfaces::add(const link& on, const ip_address& ip, std::uint32_t prefix, const std::string& label,
                              lifetime valid, const assigned_addresses& all) {
   if (auto usable = check_add(on, ip, prefix, all); !usable) return usable;
-  const auto added = create({.link_index = on.index, .ip = ip, .prefix = prefix, .peer = ip, .label = label}, valid, all);
+  const auto added =
+      create({.link_index = on.index, .ip = ip, .prefix = prefix, .peer = ip, .label = label}, valid, all);
   if (!added) return cannot(fmt::format("add {}/{} to {}", ip.text(), prefix, on.name), added.error());
   return {};
 }

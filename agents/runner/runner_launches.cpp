@@ -23,10 +23,9 @@ struct process_runner::launch {
 
   void run() {
     const auto& output = call.merges_output ? files.error_output : files.output;
-    result =
-        spawn({call.arguments, call.environment, input.get(), output.get(), files.error_output.get(),
-               files.record.get(), cgroup.get(), oom_score.empty() ? nullptr : oom_score.c_str(), open_files, umask,
-               call.may_be_plain_script});
+    result = spawn({call.arguments, call.environment, input.get(), output.get(), files.error_output.get(),
+                    files.record.get(), cgroup.get(), oom_score.empty() ? nullptr : oom_score.c_str(), open_files,
+                    umask, call.may_be_plain_script});
   }
 };
 

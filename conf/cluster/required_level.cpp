@@ -49,7 +49,8 @@ struct search {
   void in_labels() {
     for (const auto& r : c.resources)
       if (raises(feature::address_options) && config::has_label(r))
-        highest = {level_for(feature::address_options), (key_path{"resource", r.name.text} / "params" / "label").text()};
+        highest = {level_for(feature::address_options),
+                   (key_path{"resource", r.name.text} / "params" / "label").text()};
   }
 };
 

@@ -34,7 +34,8 @@ row<config::resource> track_key() {
           },
           list_of(typed<node_name>(name_of_node()), 0, config::max_nodes), "The nodes that test the condition.")
           .if_unset("all nodes"),
-      key("user", &track::user, text(config::max_user_name, {"nobody"}), "The user that runs `command`, with its groups.")
+      key("user", &track::user, text(config::max_user_name, {"nobody"}),
+          "The user that runs `command`, with its groups.")
           .if_unset("the daemon's user")
           .since(feature::address_options),
   };

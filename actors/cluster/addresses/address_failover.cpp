@@ -53,11 +53,15 @@ bool waits_only_for_expiry(const state& s, const node_name& node) {
   return held > 0 && held == guarded_addresses(s, node).size();
 }
 
-bool fails_over_by_lease(const state& s) {
+bool has_only_leased_resources(const state& s) {
   constexpr std::size_t fewest_voters = 3; // of two, the survivor is no majority
   const auto& c = s.config().value;
   if (c.fencing == config::fencing_policy::off || s.constitution().voters.size() < fewest_voters) return false;
-  return config::needs_only_leases(s.model()) && std::ranges::none_of(c.nodes, &config::node::is_always_fenced);
+  return config::needs_only_leases(s.model());
+}
+
+bool fails_over_by_lease(const state& s) {
+  return has_only_leased_resources(s) && std::ranges::none_of(s.config().value.nodes, &config::node::is_always_fenced);
 }
 
 // The machine may still run. But nothing starts there without an action in the log, and no voter grants it a lease.

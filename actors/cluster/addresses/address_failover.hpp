@@ -24,8 +24,11 @@ namespace troupe::cluster {
 // The node is lost, and the expiry of its lease is about to free everything that it holds.
 [[nodiscard]] bool waits_only_for_expiry(const state& s, const node_name& node);
 
-// No failover needs fencing: the cluster has three or more voters, and only addresses and clones that have an
+// No resource needs fencing: the cluster has three or more voters, and only addresses and clones that have an
 // independent instance on every node.
+[[nodiscard]] bool has_only_leased_resources(const state& s);
+
+// That, and no node is always fenced.
 [[nodiscard]] bool fails_over_by_lease(const state& s);
 
 // The node is lost and holds nothing, in a cluster that needs no fence devices and has none. It may be removed.

@@ -24,7 +24,8 @@ std::optional<stamp> next_pause_end(const state& s) {
   for (const auto& r : s.config().value.resources) {
     if (r.failback_delay == duration{}) continue;
     for (const auto& [key, results] : s.all<tracking_key>())
-      if (const auto end = failback_delay_end(s, r, key.node); end > s.now()) first = std::min(first.value_or(end), end);
+      if (const auto end = failback_delay_end(s, r, key.node); end > s.now())
+        first = std::min(first.value_or(end), end);
   }
   return first;
 }

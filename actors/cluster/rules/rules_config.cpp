@@ -353,10 +353,18 @@ void effect(transaction& t, const provenance&, const command::cleanup& c) {
   t.update(charter_key{}, [&](charter& ch) { ch.recent_losses = kept; });
 }
 
+// The adoption of a stand-in changes only the holder if the address was assigned to that node before its reboot.
+static bool has_changed_since(const state& s, const resource_name& resource, log_index planned_at) {
+  return s.version_of(assignment_key{resource}) > planned_at ||
+         any_holder_of(s, resource, [&](const holder_key& key, const holder& h) {
+           return !h.open && std::holds_alternative<running>(h.now) && s.version_of(key) > planned_at;
+         });
+}
+
 refusal check(const state& s, const provenance&, const command::assigned& c) {
   for (auto& item : c.items) {
     if (!standing_of(s, item.resource)) return refusal::unknown_resource;
-    if (item.replaces && s.version_of(assignment_key{item.resource}) > item.replaces->version) return refusal::stale_if;
+    if (item.replaces && has_changed_since(s, item.resource, item.replaces->version)) return refusal::stale_if;
     if (!std::is_sorted(item.places.begin(), item.places.end())) return refusal::bad_config;
     for (auto& place : item.places)
       if (!is_configured_node(s, place.node)) return refusal::unknown_node;

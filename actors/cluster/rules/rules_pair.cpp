@@ -30,6 +30,9 @@ void adopt(transaction& t, const resource_name& resource, const node_name& node)
   if (!is_new && !is_plain_pair(s)) return;
   if (is_new) t.put(key, {running{}, config::role::started, std::nullopt, standing_of(s, resource)->defined_at});
   for (const auto& each : others) free_holder(t, each);
+  // The report has crossed a move, which goes on. Otherwise the address would stop, start and stop again there.
+  const auto& open = s.find(key)->value.open;
+  if (open && open->action == config::action::stop && s.has(feature::senior_holders)) return;
   t.put(assignment_key{resource}, {{command::placement{node}}});
   // A silent peer can still be online. A failback to it waits until it has reported its track results again.
   if (const auto peer = peer_in_pair(s, node); peer && is_new && node == s.constitution().voters.front().node)

@@ -302,8 +302,22 @@ TEST_CASE("a stop, a ban, maintenance and an operator's standby forbid a stand-i
   CHECK(prohibitions_on(c.s, n2) == std::map<resource_name, prohibition>{{vip, expected}});
 }
 
+TEST_CASE("the report of a stand-in does not reverse a move that has begun") {
+  auto c = running_pair("n2");
+  REQUIRE(c.say(command::assigned{{{vip, {{n1}}}}}) == refusal::none);
+  REQUIRE(c.stop("vip", "n2") == refusal::none);
+  const address::addresses_served stands_in{n2, {{vip}}};
+  REQUIRE(c.say(command::address_report{n2, c.session("n2"), stands_in}, "n2") == refusal::none);
+  CHECK(c.s.find(assignment_key{vip})->value.places.at(0).node == n1);
+}
+
 TEST_CASE("a placement that was computed before the adoption of a stand-in does not undo it") {
   auto c = running_pair("n1");
+  SUBCASE("the address was assigned to the voter") {}
+  SUBCASE("it was assigned to the stand-in, which has rebooted") {
+    c = running_pair("n2");
+    REQUIRE(c.join("n2", 2) == refusal::none);
+  }
   const auto place_on_n1 = [&](log_index planned_at) {
     const command::relies_on before{.kind = command::relies_on::what::assignment, .version = planned_at};
     return c.say(command::assigned{{{resource_name{"vip"}, {{node_name{"n1"}}}, std::nullopt, before}}});

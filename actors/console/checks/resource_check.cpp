@@ -75,6 +75,16 @@ std::vector<std::string> programs_of_unit(const std::string& shown) {
   return out;
 }
 
+// The tests of the daemon itself. They also show what a single run cannot, such as processes that are left behind.
+void add_failed_tracks(std::vector<check_line>& out, const cluster::state& s, const config::resource& r,
+                       const node_name& self) {
+  for (const auto& c : cluster::conditions_of(r)) {
+    const auto* found = c.is_check() && c.applies_to(self) ? cluster::result_of(s, self, c.id) : nullptr;
+    if (found != nullptr && found->is == address::verdict::failed)
+      out.push_back({check_kind::monitor, check_result::warning, {}, "a track has failed: " + found->cause});
+  }
+}
+
 agents::health::local_node local_node_of(const config::node& self) {
   return {self.name.text, self.addresses.empty() ? std::string() : self.addresses.front().host};
 }
@@ -158,6 +168,7 @@ resource_check::resource_check(const cluster::state& s, const eligibility& where
         is == cluster::reach::silent || is == cluster::reach::cut_off)
       lines_.push_back({check_kind::interface, check_result::failed, c.link->ip,
                         "this node reaches no other node on that network. Check its VLAN and switch port"});
+  add_failed_tracks(lines_, s, *r, here.self);
   const auto* self = config::find_node(s.config().value, here.self);
   if (self == nullptr || (!r->drill && r->tracks.empty())) return;
   config::cluster alone;
@@ -230,9 +241,9 @@ void resource_check::plan_tracks(const resource::agent_place& here, const config
                                  const config::node& self) {
   for (const auto& t : r.tracks) {
     if (t.command.empty() || (!t.nodes.empty() && std::ranges::count(t.nodes, self.name) == 0)) continue;
-    auto call = plain_call(
-        agents::health::program_for(t, local_node_of(self), agents::base_environment(here.where.variables)),
-        t.command.front());
+    auto call =
+        plain_call(agents::health::program_for(t, local_node_of(self), agents::base_environment(here.where.variables)),
+                   t.command.front());
     call.call.timeout = std::min(t.timeout, longest_check_call);
     steps_.push_back({t.weight == 0 ? purpose::track : purpose::weighted_track, std::move(call)});
   }

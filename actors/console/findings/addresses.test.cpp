@@ -65,6 +65,15 @@ TEST_CASE("only a clone with an independent instance on every node needs no fenc
   CHECK_FALSE(by_lease());
 }
 
+TEST_CASE("a node that is always fenced does not make the holders of addresses need a device") {
+  auto c = address_cluster();
+  c.fencing = config::fencing_policy::devices;
+  c.nodes.back().always_fence = true;
+  const auto all = whole_status(planned(c).s, {}).findings;
+  CHECK(std::ranges::count(all, finding_kind::node_without_fence_device, &finding::kind) == 0);
+  CHECK(std::ranges::count(all, finding_kind::node_not_fenceable, &finding::kind) == 1);
+}
+
 TEST_CASE("a database on a lost node waits for fencing after the address has moved") {
   served c(address_cluster({plain("db")}));
   c.fail_over();

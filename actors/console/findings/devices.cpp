@@ -169,7 +169,7 @@ static void add_manual_failovers(finding_list& out, const cluster::state& s) {
 
 static void add_missing_devices(finding_list& out, const cluster::state& s) {
   auto& c = s.config().value;
-  if (c.fencing != config::fencing_policy::devices || cluster::fails_over_by_lease(s)) return;
+  if (c.fencing != config::fencing_policy::devices || cluster::has_only_leased_resources(s)) return;
   if (cluster::has_only_pair_addresses(s)) return;
   std::set<node_name> targets;
   for (auto& d : c.devices) targets.insert(d.targets.begin(), d.targets.end());

@@ -55,7 +55,8 @@ public:
       if (worst && needs_certainty) worst->second = std::max(worst->second, drawback::track_failed);
       if (!worst && holder_ != n) worst = doubt_on(n);
       if (!worst && !at_holder && awaits_failback(n))
-        worst.emplace(address_facts::subject{resource_, n, "`failback-delay` has not ended"}, drawback::track_undecided);
+        worst.emplace(address_facts::subject{resource_, n, "`failback-delay` has not ended"},
+                      drawback::track_undecided);
       if (worst) out.drawbacks.push_back(std::move(*worst));
       for (const auto& c : conditions_) add_track(out, n, c);
     }
@@ -89,14 +90,15 @@ private:
                                [](const config::subject* each) { return !config::is_address(*each->as_resource); });
   }
 
-  // An operator's move does not wait, and neither does the choice of a node when the holder must be emptied.
+  // An operator's move or ban does not wait, and neither does the choice of a node when the holder must be emptied.
   [[nodiscard]] bool awaits_failback(std::size_t n) const {
     const auto& r = now_.config().resources[resource_];
     if (!holder_ || holder_ == n || now_.use_of(*holder_) >= node_use::standby ||
         !cluster::awaits_failback(s_, r, name_of_node(*holder_), name_of_node(n)))
       return false;
     const auto is_moved = [&](const std::string& subject) {
-      return s_.find(cluster::directive_key{command::directive_kind::move, subject}) != nullptr;
+      return s_.find(cluster::directive_key{command::directive_kind::move, subject}) != nullptr ||
+             s_.find(cluster::directive_key{command::directive_kind::ban, subject, name_of_node(*holder_)}) != nullptr;
     };
     const auto* group = now_.group_of(resource_);
     return !is_moved(r.name.text) && (group == nullptr || !is_moved(group->name.text));

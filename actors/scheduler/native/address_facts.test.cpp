@@ -86,6 +86,10 @@ TEST_CASE("a failback waits for its delay, but an escape, a standby and a move d
     w.direct(directive_kind::standby, "n2");
     CHECK(w.at("vip") == "n1");
   }
+  SUBCASE("an operator bans it from the holder") {
+    w.direct(directive_kind::ban, "vip", config::role::stopped, "n2");
+    CHECK(w.at("vip") == "n1");
+  }
   SUBCASE("an operator moves it") {
     w.direct(directive_kind::move, "vip", config::role::stopped, "n1");
     CHECK(w.at("vip") == "n1");
