@@ -435,6 +435,23 @@ TEST_CASE("a later round that reads the power as off does not hide who has switc
   CHECK(std::get<command::node_lost>(c.spoken.what).evidence == "n2 powered it off");
 }
 
+TEST_CASE("a node that a late `off` has hit is declared lost when a split reads its power as off") {
+  scene c({device("ipmi")});
+  const node_name n1{"n1"};
+  c.lose_n1();
+  c.attempt_on_n1();
+  c.s.join("n1", 2);
+  c.follow();
+  c.over("ipmi", aim::off, false);
+  c.over("ipmi", aim::confirm_off, true);
+  c.mine.was_off(n1, c.s.node("n1").boot);
+  auto left = c.s.s.constitution().voters;
+  std::erase_if(left, [&](auto& v) { return v.node == n1; });
+  c.s.say(command::voters_elected{left});
+  c.follow();
+  CHECK(std::get<command::node_lost>(c.spoken.what).evidence == "its power is off");
+}
+
 TEST_CASE("a device whose `off` has failed is powered on after the proof of another level") {
   for (const bool reboots : {true, false}) {
     scene c({device("bmc"), device("pdu", 2, reboots)});

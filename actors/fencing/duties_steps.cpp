@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 namespace troupe::fencing {
 
@@ -130,7 +131,7 @@ duties::outputs duties::listened(log_index attempt, silence result) {
     why = fmt::format("{}: cannot test the plug of {}: the node or the plug was already off", names_of(d), d.target.text);
   }
   if (landed_late && why.empty()) {
-    off_[d.target] = d.looked_at;
+    if (std::exchange(off_[d.target], d.looked_at) != d.looked_at) off_evidence_[d.target] = "its power is off";
     was_off_at(d.target, d.of.level, {});
   }
   if (why.empty() && !landed_late)
