@@ -346,7 +346,7 @@ TEST_CASE("too many hooks, FIFOs and a notify script that stops Keepalived are d
         texts{"a:1 vrrp_notify_fifo"});
 
   const auto differs = [](const std::string& text) {
-    const file_map both{{"n1/a", vrrp("notify_fault /etc/keepalived/x")}, {"n1/x", text}};
+    const file_map both{{"n1/a", vrrp("notify_fault /etc/keepalived/x")}, {"n1/x", "#!/bin/sh\n" + text}};
     return has(convert({{"n1", "n1/a", "n1"}}, in_memory(both)), note_kind::differs, "n1/a:2 notify_fault");
   };
   CHECK(differs("systemctl restart keepalived"));

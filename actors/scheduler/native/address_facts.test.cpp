@@ -87,7 +87,7 @@ TEST_CASE("a failback waits for its delay, but an escape, a standby and a move d
     CHECK(w.at("vip") == "n1");
   }
   SUBCASE("an operator bans it from the holder") {
-    w.direct(directive_kind::ban, "vip", config::role::stopped, "n2");
+    w.log.operator_says(command::directive{.kind = directive_kind::ban, .subject = "vip", .node = node_name{"n2"}});
     CHECK(w.at("vip") == "n1");
   }
   SUBCASE("an operator moves it") {
