@@ -1,6 +1,6 @@
 // What leases and tracking results mean for the placement of addresses.
 //
-// - A node with an expired lease is not allowed, nor is one that lacks the interface: a start could only fail.
+// - A node with an expired lease is not allowed. Nor is a start without the interface, or in most cases its carrier.
 // - A failed condition without a weight is a drawback (avoidance.cpp). It outranks every score and forbids nothing, so
 //   an address that fails everywhere still runs. It then stays with its holder, whatever the locations prefer.
 // - An undecided result counts for the holder and against other nodes. So a changed track moves no healthy address,
