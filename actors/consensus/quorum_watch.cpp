@@ -19,8 +19,9 @@ std::string text_of(const quorum_change& c) {
   return text + " No vote from " + missing + ". Resources cannot be started or recovered here without quorum.";
 }
 
-void contact_history::heard(instant at, duration silence) {
-  if (at > heard_at_ + silence) {
+bool contact_history::heard(instant at, duration silence) {
+  const bool follows_silence = at > heard_at_ + silence;
+  if (follows_silence) {
     silent_from_ = last_contact();
     resumed_at_ = at;
   } else {
@@ -28,6 +29,7 @@ void contact_history::heard(instant at, duration silence) {
     if (at > resumed_at_ + silence) silent_from_.reset();
   }
   heard_at_ = std::max(heard_at_, at);
+  return follows_silence;
 }
 
 void quorum_watch::heard(const replica& core, const node_name& from, journal_id journal, instant now) {
@@ -65,8 +67,10 @@ std::optional<quorum_change> quorum_watch::check(const replica& core, instant no
     return loss_ = count(core, false, now);
   }
   // The winner of an even split has no quorum until it has changed the voters.
-  if (core.may_propose() || !core.is_leading()) contact_.heard(core.leader_heard(now), core.limits().leader_silence);
+  const bool resumes = (core.may_propose() || !core.is_leading()) &&
+                       contact_.heard(core.leader_heard(now), core.limits().leader_silence);
   bool is_news = loss_ || !had_quorum_;
+  if (resumes && !is_news) resumption_ = {contact_.last_contact()};
   if (is_news && !core.may_propose() && core.is_leading()) return std::nullopt;
   auto change = is_news ? std::optional(count(core, true, now)) : std::nullopt;
   had_quorum_ = true;

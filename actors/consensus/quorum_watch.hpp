@@ -8,6 +8,7 @@
 #include "actors/consensus/replica.hpp"
 
 #include <map>
+#include <utility>
 
 namespace troupe::consensus {
 
@@ -22,10 +23,15 @@ struct quorum_change {
 
 std::string text_of(const quorum_change& change);
 
+// A leader is heard again, after a silence that was not reported as a loss of quorum.
+struct contact_resumed {
+  instant silent_from{};
+};
+
 // A process that resumes after a pause first reads old heartbeats. So a contact ends a silence only when it has lasted.
 class contact_history {
 public:
-  void heard(instant at, duration silence);
+  bool heard(instant at, duration silence); // returns whether it follows a silence
   [[nodiscard]] instant last_contact() const { return silent_from_.value_or(heard_at_); }
   [[nodiscard]] duration total() const { return total_; } // without the silences
 
@@ -40,6 +46,7 @@ public:
   void heard(const replica& core, const node_name& from, journal_id journal, instant now);
   // Call after each input to `core`. A replica without a leader wakes regularly, so this needs no timer.
   std::optional<quorum_change> check(const replica& core, instant now);
+  std::optional<contact_resumed> take_resumption() { return std::exchange(resumption_, {}); } // after check()
   [[nodiscard]] const std::optional<quorum_change>& loss() const { return loss_; } // as reported; unset: none now
   [[nodiscard]] instant last_contact() const { return contact_.last_contact(); }   // with a quorum
   [[nodiscard]] duration time_with_quorum() const { return contact_.total(); }     // since this daemon started
@@ -53,6 +60,7 @@ private:
   std::optional<leaderless> leaderless_;
   std::map<journal_id, instant> heard_; // voters, while there is no leader
   std::optional<quorum_change> loss_;
+  std::optional<contact_resumed> resumption_;
   contact_history contact_;
   bool had_quorum_ = false;
 };

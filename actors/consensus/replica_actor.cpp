@@ -220,6 +220,7 @@ void log_new_stalls(replica_actor* self) {
 void report_quorum(replica_actor* self) {
   auto& state = self->state;
   auto change = state.quorum.check(*state.core, env::now_of(self));
+  if (auto resumed = state.quorum.take_resumption()) self->send(state.owner_of_state, *resumed);
   if (!change) return;
   auto loss_severity = change->at_start ? env::log_level::warning : env::log_level::error;
   state.env->log.signal({change->quorate ? env::log_kind::quorum_gained : env::log_kind::quorum_lost},

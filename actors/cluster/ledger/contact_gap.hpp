@@ -49,6 +49,13 @@ public:
     if (!ended_) ended_ = now;
   }
 
+  // After a pause, this node first reads old heartbeats, and may not notice in time that it has no quorum.
+  void interrupted(instant last_contact, instant now, stamp date) {
+    if (!ended_ || last_contact < *ended_) return;
+    lost(last_contact, now, date);
+    regained(now);
+  }
+
   // Cluster time continues from each applied command, even from one that had to wait for a quorum.
   void note_clock_set_back(stamp::duration by, instant now) {
     if (ended_ && now - std::max(*ended_, set_back_at_) > stable_after) set_back_by_ = {};

@@ -58,4 +58,14 @@ TEST_CASE("contact gap: a daemon that starts and ends without quorum does not mo
   CHECK_FALSE(second.mark(instant{5s}, 3s));
 }
 
+TEST_CASE("contact gap: a pause is marked until the contact after it has lasted") {
+  cluster::contact_gap gap(stamp{100s}, instant{}, stamp{100s});
+  gap.regained(instant{1s});
+  gap.interrupted(instant{60s}, instant{70s}, stamp{170s});
+  CHECK(gap.mark(instant{70s}, 2s) == stamp{160s});
+  CHECK_FALSE(gap.mark(instant{80s}, 2s));
+  gap.lost(instant{70s}, instant{73s}, stamp{173s}); // the heartbeats were old
+  CHECK(gap.mark(instant{80s}, 2s) == stamp{160s});
+}
+
 } // namespace troupe::contact_gap_test

@@ -177,6 +177,10 @@ caf::behavior ledger(ledger_actor* self, env::environment* env, const watching::
       [=](const consensus::replace_state& r) { replace(self, r), then(); },
       [=](const consensus::leadership& l) { take_leadership(self, l), then(); },
       [=](const consensus::quorum_change& q) { follow_quorum(self, q), then(); },
+      [=](const consensus::contact_resumed& c) {
+        self->state.gap.interrupted(c.silent_from, env::now_of(self), self->state.env->calendar.now());
+        then();
+      },
       [=](consensus::half_elects& h) { elect_half(self, std::move(h)); },
       [=](const mark_answered& a) { on_mark(self, a), then(); },
       [=](consensus::take_snapshot) { hand_in_snapshot(self); },

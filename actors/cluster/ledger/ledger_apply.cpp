@@ -216,11 +216,7 @@ static bool finish_command(ledger_actor* self, log_index at, command_run& run, s
     of.own_changed = state.snapshot_owed = true; // the next release then needs no rules of the level before
   if (std::holds_alternative<command::tick>(read->what)) state.tick_proposed = false;
   if (std::holds_alternative<command::calendars>(read->what)) state.dates.leads_at = {}; // it may have waited for that
-  // No leader logs a gap before any resource has served. A new leader that is catching up finds only earlier gaps.
-  const bool is_catching_up = state.leader == state.set.self && !state.leads;
-  if ((std::holds_alternative<command::quorum_regained>(read->what) && !is_catching_up) ||
-      state.content.all<availability_key>().empty())
-    state.gap.note_logged();
+  note_logged_gap(self, *read);
   if (done.answer.refused == refusal::none) note_gap_reports(self, *read);
   if (auto* removal = std::get_if<command::node_removal>(&read->what))
     if (removal->node == state.set.self && done.answer.refused == refusal::none)

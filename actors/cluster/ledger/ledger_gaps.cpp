@@ -10,6 +10,7 @@
 namespace troupe::cluster::ledger_parts {
 
 static constexpr const char* mark_file = "no-quorum-since"; // milliseconds since 1970, in 8 bytes
+static constexpr std::chrono::seconds recent_for{1};        // the precision of the dates in the log
 
 // A node that does not stand for election keeps its leader without quorum, even through that leader's reboot.
 void follow_quorum(ledger_actor* self, const consensus::quorum_change& change) {
@@ -53,6 +54,19 @@ std::optional<instant> keep_mark(ledger_actor* self) {
   }
   const auto next = state.gap.mark_changes_at(grace);
   return next > now ? std::optional(next) : std::nullopt;
+}
+
+// A node that is catching up also finds earlier gaps, and its leader may have lost quorum since. No leader logs a gap
+// before any resource has served.
+void note_logged_gap(ledger_actor* self, const command::command& applied) {
+  auto& state = self->state;
+  const auto& s = state.content;
+  const auto is_recent = [&] {
+    return state.leads || std::chrono::abs(span(date_of(s, s.now()), state.env->calendar.now())) <= recent_for;
+  };
+  if ((std::holds_alternative<command::quorum_regained>(applied.what) && is_recent()) ||
+      s.all<availability_key>().empty())
+    state.gap.note_logged();
 }
 
 void add_last_contact(ledger_actor* self, command::body& what) {

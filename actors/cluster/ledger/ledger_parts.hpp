@@ -34,6 +34,7 @@ void follow_quorum(ledger_actor* self, const consensus::quorum_change& change);
 void read_mark(ledger_actor* self);
 void on_mark(ledger_actor* self, const mark_answered& answer);
 std::optional<instant> keep_mark(ledger_actor* self); // when to look again
+void note_logged_gap(ledger_actor* self, const command::command& applied);
 void add_last_contact(ledger_actor* self, command::body& what);
 void note_gap_reports(ledger_actor* self, const command::command& accepted);
 command::quorum_regained quorum_gap_of(ledger_actor* self);
