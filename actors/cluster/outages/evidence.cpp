@@ -7,6 +7,7 @@
 #include "actors/cluster/outages/absences.hpp"
 #include "actors/cluster/outages/outage_book.hpp"
 #include "actors/cluster/outages/serving.hpp"
+#include "conf/stall_limit.hpp"
 
 namespace troupe::cluster::outage_rules {
 
@@ -98,18 +99,26 @@ std::optional<onset> evidence::of_item(const command::report_item& item, const n
   return because(is_pending ? cause_kind::unit_restarted : cause_kind::resource_failed, check->note);
 }
 
-// The gate was last renewed one lease before the first voter's grant ran out, and had closed by then.
+// How long ago the first voter's grant ran out. A majority may go on renewing the gate. So that lapse says nothing if
+// no other voter has followed it, or was lost, in the time that a stalled one may take.
+outages::span evidence::lapsed_for(const node_name& node) const {
+  const auto* lease = s_.find(address_lease_key{node});
+  if (lease == nullptr || lease->value.lapsed_since == stamp{}) return {};
+  const auto* absent = s_.find(absence_key{node});
+  const auto observed_until = absent != nullptr ? absent->value.from : steady_time(s_, s_.now());
+  const auto alone_for = span(steady_time(s_, lease->value.lapsed_since), observed_until);
+  return alone_for > conf::tolerated_freeze + 2 * time_to_stop(s_) ? outages::span{}
+                                                                   : age_of(lease->value.lapsed_since);
+}
+
+// The gate was renewed until one lease before the first lapse, and has closed by the lapse that proves the expiry.
 std::optional<onset> evidence::of_lease(const resource_name& resource, const node_name& node) const {
   const auto* c = std::get_if<command::address_report>(&c_.what);
   if (c == nullptr || std::holds_alternative<address::tracking_results>(c->what) ||
       (served_in(c_.what) == nullptr && holder_on(s_, resource, node) != nullptr))
     return std::nullopt;
-  const auto* lease = served_in(c_.what) == nullptr ? s_.find(address_lease_key{node}) : nullptr;
-  const auto lapsed_for =
-      lease != nullptr && lease->value.lapsed_since != stamp{} ? age_of(lease->value.lapsed_since) : outages::span{};
-  const onset out{
-      .why = {cause_kind::lease_expired, node}, .age = lapsed_for + tolerate_of(s_), .certain_for = lapsed_for};
-  return with_absence(s_, out, resource, node, false);
+  const auto lapsed = served_in(c_.what) == nullptr ? lapsed_for(node) : outages::span{};
+  return with_absence(s_, {{cause_kind::lease_expired, node}, lapsed + tolerate_of(s_)}, resource, node, false);
 }
 
 std::optional<onset> evidence::about(const resource_name& resource, const node_name& node) {
@@ -138,11 +147,21 @@ onset evidence::of_stop(const command::act& stop) const {
   return out;
 }
 
+// The target of a live migration has failed. It had no instance before the migration, and the source may still have it.
+std::optional<onset> evidence::of_migration(const resource_name& resource, const node_name& source) {
+  const auto target = arrival_of(s_, resource);
+  auto out = target ? about(resource, target->node) : std::nullopt;
+  if (const auto* held = holder_on(s_, resource, source); out && held != nullptr && held->open) {
+    out->age = std::min(out->age, age_of(held->open->since));
+    out->certain_for.reset();
+  }
+  return out;
+}
+
 onset evidence::of_end(const outages::availability& a, const node_name& node) {
   if (const auto* stop = std::get_if<command::act>(&c_.what)) return of_stop(*stop);
   if (auto own = about(a.resource, node).or_else([&] { return of_lease(a.resource, node); })) return std::move(*own);
-  if (const auto target = arrival_of(s_, a.resource)) // of a live migration
-    if (auto lost = about(a.resource, target->node)) return std::move(*lost);
+  if (auto lost = of_migration(a.resource, node)) return std::move(*lost);
   if (const auto companion = failed_companion(s_, a.resource, node))
     return about(*companion, node).value_or(onset{fault(cause_kind::resource_failed, *companion, node)});
   if (const auto* failed = failed_condition(s_, a, node))

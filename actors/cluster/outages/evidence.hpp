@@ -30,7 +30,9 @@ private:
   [[nodiscard]] outages::span age_of(stamp cluster_time) const;
   [[nodiscard]] const command::report_item* item_about(const resource_name& resource, const node_name& node);
   [[nodiscard]] std::optional<onset> of_item(const command::report_item& item, const node_name& node) const;
+  [[nodiscard]] outages::span lapsed_for(const node_name& node) const;
   [[nodiscard]] std::optional<onset> of_lease(const resource_name& resource, const node_name& node) const;
+  [[nodiscard]] std::optional<onset> of_migration(const resource_name& resource, const node_name& source);
   [[nodiscard]] std::optional<onset> of_restart(const resource_name& resource, const command::node_joined& joins) const;
   [[nodiscard]] onset of_stop(const command::act& stop) const;
   [[nodiscard]] outages::cause fault(outages::cause_kind kind, const resource_name& resource, const node_name& node,

@@ -680,6 +680,24 @@ TEST_CASE("outages: an expired lease and the loss of its node are one") {
   }
 }
 
+TEST_CASE("outages: an address serves while its lease has lapsed at only one voter") {
+  site c;
+  c.run("vip", "n1");
+  c.pass(1min);
+  test::lapse(c, "n1", "n2");
+  SUBCASE("the second voter may have been stalled") {
+    c.pass(10s);
+    test::lapse(c, "n1", "n3");
+    CHECK(c.only().downtime() == 3s + 10s);
+    CHECK(c.only().least_downtime() == 0s);
+  }
+  SUBCASE("it has granted the lease meanwhile") {
+    c.pass(1h);
+    test::lapse(c, "n1", "n3");
+    CHECK(c.only().downtime() == 3s);
+  }
+}
+
 TEST_CASE("outages: a reboot explains an expired lease") {
   site c;
   c.run("vip", "n1");
