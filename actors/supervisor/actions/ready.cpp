@@ -7,6 +7,7 @@
 #include "actors/supervisor/actions/notices.hpp"
 #include "actors/supervisor/actions/outlook.hpp"
 #include "actors/supervisor/actions/situation.hpp"
+#include "actors/supervisor/placement/adoption.hpp"
 #include "messages/actions.hpp"
 
 #include <algorithm>
@@ -159,6 +160,7 @@ private:
     }
     if (auto w = destination_waits(at, h); w && !stray) return out_.waits.push_back(*w);
     if (auto w = leftover_waits(at, h); w && !stray) return out_.waits.push_back(*w);
+    if (auto w = third_node_waits(at, h); w && !stray) return out_.waits.push_back(*w);
     if (auto w = sees_.position_waits(at, action::stop); w && !stray) return out_.waits.push_back(*w);
     if (auto w = round_waits(at, h); w && !stray) return out_.waits.push_back(*w);
     auto to = demote || stray ? std::nullopt : sees_.bound_for(at);
@@ -208,6 +210,21 @@ private:
       if (auto* other = sees_.holder(r_, n); n != at.node && !(other && works(*other)))
         return wait{at, hold::active_elsewhere, {}, n};
     return std::nullopt;
+  }
+
+  // The start at the destination waits for the probe of every online node, and for the stop of a failed instance that
+  // a probe has found. Both end within their timeouts, and a healthy instance serves until then.
+  [[nodiscard]] std::optional<wait> third_node_waits(const cell& at, const cluster::holder& h) {
+    if (!moves_in_health(at, h) || sees_.places(r_).empty()) return std::nullopt;
+    std::optional<wait> found;
+    if (const auto node = probing_node(s_, r_)) found = wait{at, hold::not_probed, {}, *node};
+    for (const auto& n : sees_.held_on(r_)) {
+      const auto* other = sees_.holder(r_, n);
+      if (other != nullptr && std::holds_alternative<cluster::failed>(other->now) && cluster::acting_session(s_, n) &&
+          sees_.managed(r_, n))
+        found = wait{at, hold::active_elsewhere, {}, n};
+    }
+    return found && sees_.is_intact(at) ? found : std::nullopt;
   }
 
   // It also goes on beside the instance of a clone with notices that it needs, while another one is being acted on:

@@ -323,6 +323,27 @@ TEST_CASE("what is to move to such a node goes on where it is until then") {
   }
 }
 
+TEST_CASE("a healthy instance moves only when a third node is known not to run it") {
+  planned c(of({plain("db")}));
+  c.assign("db", {"n1"});
+  c.settle();
+  c.join("n3", 2);
+  c.note();
+  c.assign("db", {"n2"});
+  CHECK(c.go().empty());
+  CHECK(c.waits("db") == hold::not_probed);
+  SUBCASE("it is stopped there") {
+    c.probe("n3", "db");
+    c.note();
+    CHECK(c.settle() == lines{"stop db n1", "start db n2"});
+  }
+  SUBCASE("the probe fails") {
+    c.probe("n3", "db", finding::failed);
+    c.note();
+    CHECK(c.settle() == lines{"stop db n3", "stop db n1", "start db n2"});
+  }
+}
+
 TEST_CASE("neither does it get a stop before") {
   planned c(of({plain("db")}));
   c.assign("db", {"n1"});

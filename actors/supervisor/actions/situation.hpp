@@ -85,6 +85,8 @@ public:
   // The first predecessor that a running instance misses, or one that is promoted for being so; nullptr: none.
   [[nodiscard]] const edge* lost_support(const resource_name& r, const node_name& n,
                                          config::action then = config::action::start);
+  // It is healthy, and so are enough instances of everything that it depends on. Its stop is then no recovery.
+  [[nodiscard]] bool is_intact(const command::cell& asked);
 
   // handover_waits.cpp: what delays the start or promotion of a replacement, and the stop of a retired instance.
   [[nodiscard]] std::optional<wait> replacement_waits(const command::cell& at);
@@ -163,8 +165,6 @@ private:
 
   // The node is silent but not lost yet, so its resources may have ended long ago.
   [[nodiscard]] bool is_unconfirmed(const node_name& n) const;
-  // It is healthy, and so are enough instances of everything that it depends on. Its stop is then no recovery.
-  [[nodiscard]] bool is_intact(const command::cell& asked);
   [[nodiscard]] bool has_other_support(const resource_name& first, const edge& to, const node_name& on);
 
   // stop_waits.cpp. `is_active`: the question is about an instance that exists, and not about one in between.
