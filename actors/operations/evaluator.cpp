@@ -86,12 +86,14 @@ void note_replica(inquiry& q, const consensus::replica_status& replica) {
   q.has_leader = !replica.leader.empty();
   faults.catching_up.insert(replica.learners.begin(), replica.learners.end());
   if (!replica.relay.empty()) faults.cut_links.emplace(q.parts.self, replica.leader);
-  for (const auto& v : q.state->constitution().voters)
-    for (const auto& f : cluster::findings_of(*q.state, v.node)) {
+  for (const auto& node : q.state->config().value.nodes)
+    for (const auto& f : cluster::findings_of(*q.state, node.name)) {
       using kind = console::finding_kind;
       if (f.kind == kind::link_down || f.kind == kind::peer_unreachable)
-        faults.cut_links.emplace(v.node, node_name{f.name});
-      if (f.kind == kind::disk_slow) faults.stalled.insert(v.node); // an election that needs it may not complete
+        faults.cut_links.emplace(node.name, node_name{f.name});
+      // An election that needs this voter may not complete.
+      if (f.kind == kind::disk_slow && std::ranges::contains(q.state->constitution().voters, node.name, &voter::node))
+        faults.stalled.insert(node.name);
     }
 }
 

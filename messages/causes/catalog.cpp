@@ -46,7 +46,7 @@ constexpr row rows[] = {
     {cause_kind::voter_catching_up, "voter-catching-up",
      "{nodes} cannot vote yet, and {loss}. Try again in a few seconds"},
     {cause_kind::needed_as_relay, "needed-as-relay",
-     "the link between {pair} is down: without {node} they have no quorum, and one may fence the other. Fix the link "
+     "the link between {pair} is down: without {node} they lose contact, and one may fence the other. Fix the link "
      "first"},
     {cause_kind::cannot_move, "cannot-move",
      "{node} cannot be emptied: {resource} is in maintenance, unmanaged or blocked. Run `troupe why {resource}`"},

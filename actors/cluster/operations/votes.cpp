@@ -58,6 +58,18 @@ std::optional<cause> broken_link(const std::vector<node_name>& voters, const nod
   return found;
 }
 
+// A node with resources that reaches none of these voters would be lost.
+std::optional<cause> stranded_node(const state& s, const std::vector<node_name>& voters, const node_name& going,
+                                   const node_faults& faults) {
+  for (const auto& [a, b] : faults.cut_links)
+    for (const auto& node : {a, b}) {
+      const auto is_cut = [&](const node_name& voter) { return faults.is_cut(node, voter); };
+      if (node != going && acting_session(s, node) && holds_anything(s, node) && std::ranges::all_of(voters, is_cut))
+        return cause{.kind = name_of(cause_kind::needed_as_relay), .nodes = {voters.front(), node}};
+    }
+  return std::nullopt;
+}
+
 } // namespace vote_detail
 
 bool can_be_relied_on(const state& s, const node_name& node, log_index asking) {
@@ -84,7 +96,7 @@ vote_check can_spare(const state& s, const node_name& going, const node_faults& 
     if (fault && fault->kind == obstacle->kind) obstacle->nodes.push_back(v.node);
   }
   if (staying.size() >= needed)
-    obstacle = broken_link(staying, faults, needed);
+    obstacle = broken_link(staying, faults, needed).or_else([&] { return stranded_node(s, staying, going, faults); });
   else if (!obstacle)
     obstacle = cause{name_of(cause_kind::only_voter)};
   if (!obstacle) return {std::nullopt, std::move(staying)};
