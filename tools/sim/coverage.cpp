@@ -12,6 +12,8 @@ namespace troupe::sim {
 namespace coverage_detail {
 
 constexpr std::string_view no_webhooks = "webhooks are not simulated; tests/loopback calls a real server";
+constexpr std::string_view no_users = "simulated processes have no users";
+constexpr std::string_view replaced_by_operation = "only imported logs have it; admission.test.cpp has its rule";
 constexpr std::string_view one_per_node = "the daemon refuses any value except the default";
 
 const std::map<std::string_view, std::string_view> reasons{
@@ -19,8 +21,12 @@ const std::map<std::string_view, std::string_view> reasons{
     {"key alert.ca-file", no_webhooks},
     {"key alert.proxy", no_webhooks},
     {"key alert.format", no_webhooks},
-    {"key alert.user", "simulated processes have no users"},
-    {"key resource.hook.user", "simulated processes have no users"},
+    {"key alert.user", no_users},
+    {"key resource.hook.user", no_users},
+    {"key resource.track.user", no_users},
+    {"key resource.hook.ignore-exit-code", "it only hides a warning"},
+    {"request node_removal", replaced_by_operation},
+    {"command node_removal", replaced_by_operation},
     {"key resource.ignore-arp", "only some runs of plain-pair set it; sim_pair.py sweeps them"},
     {"key resource.monitored", "every drawn resource has a monitor, and the key only hides a notice"},
     {"key resource.promotable.node-max", one_per_node},

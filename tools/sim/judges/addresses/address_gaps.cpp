@@ -1,6 +1,7 @@
 // I9: the gate of a healthy holder never closes while a majority of the voters is healthy, whatever happens to the
 // other nodes. In a pair it never closes. A disk that pauses for a second counts as healthy. In maintenance, an address
 // is served even without a daemon.
+#include "messages/config/node_kinds.hpp"
 #include "tools/sim/judges/addresses/address_rules.hpp"
 #include "tools/sim/judges/user/demand.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
@@ -63,7 +64,9 @@ private:
       auto reaches = [&](const node_name& other) { return health_.link_ok(voter, other, since); };
       if (is_healthy(voter, since) && std::ranges::all_of(side, reaches)) side.push_back(voter);
     }
-    return 2 * (side.size() - 1) > voters.size() || is_pair(world_.config());
+    // After the removal of a third node, the holder uses its former terms until it has heard of the new ones.
+    const auto is_node = [&](const node_name& voter) { return config::find_node(world_.config(), voter) != nullptr; };
+    return 2 * (side.size() - 1) > voters.size() || (is_pair(world_.config()) && std::ranges::all_of(voters, is_node));
   }
 
   // Datagrams move to a second network only after half a lease, so the failure of one network may cost a gap.

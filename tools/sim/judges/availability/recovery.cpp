@@ -24,7 +24,9 @@ constexpr duration settling = std::chrono::seconds{20}; // from a daemon's start
 
 class recovery_observer final : public log_observer {
 public:
-  void begins(const scenario& s) override { end_ = instant{s.faults_for + s.quiet_for}; }
+  void begins(const scenario& s) override {
+    keeps_state_from_ = instant{s.faults_for + std::min<duration>(s.quiet_for - std::chrono::seconds{15}, {})};
+  }
 
   void see(const truth_event& event) override {
     if (event.kind == truth_kind::power_off) {
@@ -99,7 +101,7 @@ private:
       long_ended_ = at; // it had to wait for its pause
     if (moves) moves_.push_back(at);
     while (!moves_.empty() && moves_.front() + still_for <= at) moves_.pop_front();
-    if (at + std::chrono::seconds{15} > end_) last_ = after; // operators ask all the time
+    if (at > keeps_state_from_) last_ = after; // operators ask all the time
   }
 
   void judge_members(instant end) {
@@ -152,7 +154,7 @@ private:
         report(end, "I7", fmt::format("{} was removed from the configuration and runs on", slice));
   }
 
-  instant end_{};
+  instant keeps_state_from_{};
   std::deque<instant> moves_; // of the last still_for
   std::map<std::pair<machine_index, std::string>, instant> acts_; // that are under way
   instant long_ended_{};

@@ -327,6 +327,8 @@ bool is_in_progress(const situation& w, const std::string& resource) {
       return has_repeated_losses(w, r) && std::ranges::count(assigned_nodes(w, r), c->node) > 0;
     };
     if (c->is_start && has_repeated_losses(w, c->subject) && std::ranges::any_of(related, is_next)) return true;
+    const auto stops_after = [&](const auto& r) { return !w.instances(r).empty() && w.was_ordered(r, c->subject); };
+    if (c->kind == action && std::ranges::any_of(related, stops_after)) return true;
     if (c->kind == probe && is_placed_with_all && is_new(resource) && is_new(c->subject)) return true;
     if (c->kind == action && (awaits_drain || lacks_drained_node(c->node))) return true;
     return c->kind != check && related.contains(c->subject) && w.log().is<cluster::joined>(c->node) &&

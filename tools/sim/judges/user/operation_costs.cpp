@@ -71,8 +71,10 @@ private:
   void exempt_without_way_back() {
     auto cannot_restart = [&](const std::string& resource) {
       const auto& running = world_.instances(resource);
+      const auto policy = config::on_fail(*world_.log().resource(resource), config::action::start);
+      const bool has_one_try = policy == config::consequence::stop || policy == config::consequence::block;
       return std::ranges::any_of(world_.config().nodes, [&](const config::node& n) {
-        return (running.empty() || running.contains(n.name)) &&
+        return (has_one_try || running.empty() || running.contains(n.name)) &&
                !world_.health().agent_ok(resource, n.name, world_.now());
       });
     };

@@ -206,7 +206,8 @@ private:
     records_ = after.all<cluster::availability_key>();
     if (const auto* report = std::get_if<command::report>(&c.what)) note_failed_monitors(*report);
     note_ended_migrations(at);
-    if (const auto* clocks = after.find(cluster::calendars_key{}); clocks != nullptr && !clocks->value.off.empty())
+    const auto* clocks = after.find(cluster::calendars_key{});
+    if (std::exchange(clocks_disagree_, clocks != nullptr && !clocks->value.off.empty()) || clocks_disagree_)
       clocks_disagreed_at_ = at;
     if (c.from.by.user || configured_since() == at) // a request may be withdrawn within the second
       std::erase_if(watched_, [&](const auto& w) { return !counts(w.second.what); });
@@ -405,6 +406,7 @@ private:
 
   std::map<std::string, watch> watched_;
   std::vector<monitor_hang> monitor_hangs_;
+  bool clocks_disagree_ = false;
   instant clocks_disagreed_at_{};
   node_name leader_;
   std::multimap<node_name, clock_stop> clock_stops_;

@@ -26,6 +26,7 @@ void situation::see(const truth_event& event) {
   auto& all = instances_[event.slice];
   const auto node = name_of(event.machine);
   if (event.kind == truth_kind::service_started) all[node] = {event.detail, event.at, event.at};
+  if (event.kind == truth_kind::service_started && all.size() == 1) former_dependents_.erase(event.slice);
   if (event.cause == truth_cause::system_start) all[node].by_system = true;
   if (event.kind == truth_kind::service_stopped) all.erase(node);
   if (event.kind == truth_kind::promoted || event.kind == truth_kind::demoted)
@@ -140,7 +141,14 @@ void situation::applied(instant at, machine_index who, const node::applied_comma
   read(what.what->what);
 }
 
+bool situation::was_ordered(const std::string& first, const std::string& then) const {
+  return former_dependents_.contains(first) && former_dependents_.at(first).contains(then);
+}
+
 void situation::note_removals(const config::cluster& next) {
+  for (const auto& [name, each] : dependencies_)
+    for (const auto& need : each.needs)
+      if (need.ordered) former_dependents_[need.resource].insert(name);
   for (const auto& r : next.resources) removed_.erase(r.name);
   for (const auto& r : config().resources) {
     if (std::ranges::count(next.resources, r.name, &config::resource::name) > 0) continue;

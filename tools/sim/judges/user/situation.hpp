@@ -64,6 +64,8 @@ public:
   [[nodiscard]] bool is_in_mass_loss(const node_name& node) const { return mass_loss_.contains(node); }
   // `added` has the agent type of `removed` and is newer than its removal, and `removed` had no unique parameter value.
   [[nodiscard]] bool may_be_renamed(const resource_name& removed, const config::resource& added) const;
+  // An order that has been removed still applies to the stop of `first`, until that resource has started again.
+  [[nodiscard]] bool was_ordered(const std::string& first, const std::string& then) const;
 
 private:
   struct removal {
@@ -88,6 +90,7 @@ private:
   lost_majority journals_;
   healthy_quorum quorum_;
   std::map<std::string, dependencies> dependencies_;
+  std::map<std::string, resource_names> former_dependents_;
   std::map<std::string, std::map<node_name, instance>> instances_;
   std::map<std::tuple<machine_index, std::string, std::string>, call> open_calls_; // by slice and scope
   std::deque<call> ended_calls_;                                                   // the latest first
