@@ -10,8 +10,8 @@ from project import BUILD
 PROCESSORS = len(os.sched_getaffinity(0))
 CLUSTERS_AT_ONCE = 7
 # These tests keep a processor busy, so they share one worker per processor. All others mostly wait.
-CPU_BOUND = {"even_split_model.py", "import_cases.py", "scheduler_cases.py", "sim_cli.py", "sim_default_seeds.py",
-             "sim_pair.py", "sim_plants.py", "sim_seeds.py", "source_rules.py", "unit.py"}
+CPU_BOUND = {"even_split_model.py", "import_cases.py", "scheduler_cases.py", "sim_bugs.py", "sim_cli.py",
+             "sim_default_seeds.py", "sim_pair.py", "sim_plants.py", "sim_seeds.py", "source_rules.py", "unit.py"}
 # The tests of each of these files share a path or installed packages, so they run one after another.
 SERIAL = {"demo.py", "packages.py", "released_data.py"}
 # The tests of each of these files share a cluster or another costly fixture, which every worker would set up again.
