@@ -1,7 +1,7 @@
 # Troupe: a high-availability cluster resource manager.
 # Each directory appends its files to NAME_sources, for a library of the table below, and its tests to `unit_tests`.
 project('troupe', 'cpp',
-  version: '0.4.0',
+  version: '0.5.0',
   license: 'Apache-2.0',
   meson_version: '>=1.0',
   default_options: [
