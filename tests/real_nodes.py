@@ -96,7 +96,8 @@ class Node(NodeQueries):
         return self.process.wait(DEADLINE)
 
     def troupe(self, command, *args):
-        return cluster_run(self.cluster.troupe, command, *args, "--socket", self.control)
+        end = args.index("--") if "--" in args else len(args)  # the rest is another program's command
+        return cluster_run(self.cluster.troupe, command, *args[:end], "--socket", self.control, *args[end:])
 
     def version(self):
         s = self.status()
