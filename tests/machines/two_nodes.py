@@ -490,7 +490,7 @@ def test_witness_and_the_link_between_the_two_is_cut(c):
         c.wait(f"{name} says so", lambda: c[name].findings("node-unreachable", node=other))
     c.wait("all say what hangs on the witness", lambda: all(says_the_link_is_cut(n, "n1", "n2") for n in c))
     answer = c["w"].troupe("leave")
-    assert answer.status == 1 and "without w they have no quorum" in str(answer), answer
+    assert answer.status == 1 and "without w they lose contact" in str(answer), answer
     for name in ("n1", "n2"):
         c[name].cable.isolate(False)
     c.wait("they hear each other", lambda: all(len(links(n)) == 2 for n in c))
