@@ -146,9 +146,11 @@ bool situation::was_ordered(const std::string& first, const std::string& then) c
 }
 
 void situation::note_removals(const config::cluster& next) {
+  auto remaining = dependencies_in(next);
   for (const auto& [name, each] : dependencies_)
     for (const auto& need : each.needs)
-      if (need.ordered) former_dependents_[need.resource].insert(name);
+      if (need.ordered && !std::ranges::contains(remaining[name].needs, need.resource, &dependencies::need::resource))
+        former_dependents_[need.resource].insert(name);
   for (const auto& r : next.resources) removed_.erase(r.name);
   for (const auto& r : config().resources) {
     if (std::ranges::count(next.resources, r.name, &config::resource::name) > 0) continue;
