@@ -3,6 +3,7 @@
 // off, paused, without a daemon or cut off from it, it can hear no leader. Exactly half of the voters stop only what
 // the other half can start without powering them off, and what depends on that.
 #include "actors/cluster/addresses/address_failover.hpp"
+#include "actors/cluster/holdings.hpp"
 #include "conf/timers.hpp"
 #include "tools/sim/judges/addresses/address_rules.hpp"
 #include "tools/sim/judges/addresses/pair_rules.hpp"
@@ -172,12 +173,16 @@ private:
         if (r.pair_failover && is_plain_pair(*configuration(), voters_.size())) m.outlasts_quorum.insert(r.name.text);
       for (auto& [slice, until] : m.kept_until) until = std::min(until, newest());
       resource_names hands_off; // the stops of their dependencies wait for them
-      for (auto& slice : m.runs)
+      auto active = m.runs;     // a start may end after the last entry that the node reads
+      cluster::for_each_holder_on(after, name_of(who), [&](const cluster::holder_key& key, const cluster::holder& h) {
+        if (h.open) active.insert(key.resource.text);
+      });
+      for (auto& slice : active)
         if (is_hands_off(after, slice, name_of(who))) hands_off.insert(slice);
       if (!hands_off.empty())
         for (auto& slice : ordered_before(*configuration(), hands_off))
           if (!stops_below_unmanaged(slice)) hands_off.insert(slice);
-      for (auto& slice : m.runs)
+      for (auto& slice : active)
         if (hands_off.contains(slice) || is_released(slice)) m.kept_until[slice] = log_index{UINT64_MAX};
     }
     if (auto tolerate = configuration()->tolerate; tolerate != tolerate_) {
