@@ -290,8 +290,7 @@ def test_a_minority_stops_serving_until_quorum_is_back(c, start):
     wire, holder = start()
     with cut_off(c[holder]), powered_off(peer(c, holder)):
         wire.expect_silence()
-    wire.expect(*c.nodes)
-    await_health(c)
+    await_health(c)  # the old holder may serve again briefly before the address moves
     wire.expect(*c.nodes)
 
 

@@ -26,7 +26,11 @@ def test_the_pdu_fences_while_the_bmc_is_silent(make_lab, names):
         holder.machine.crash()
         lab.wait("db fails over", lambda: len(lab.run_log.starts("db")) == 2)
     assert [each["subjects"]["devices"] for each in events(survivor, "fenced", node=names[-1])] == [["pdu"]]
-    failure, = events(survivor, "fence_failed", node=names[-1])
+    failures = events(survivor, "fence_failed", node=names[-1])
+    if len(names) == 2 and not failures:  # the log had the fault of the BMC before the attempt, which then skipped it
+        assert survivor.findings("fence-device-unusable", device="bmc-n2")
+        return
+    failure, = failures
     assert failure["subjects"]["devices"] == [f"bmc-{names[-1]}"] and "no answer within" in failure["what"], failure
 
 
