@@ -76,8 +76,12 @@ TEST_CASE("a migration: not while a third node may have it, too") {
   c.join("n3");
   c.note();
   c.assign("vm", {"n2"});
-  CHECK(c.go() == lines{"stop vm n1"});
+  CHECK(c.go().empty());
   CHECK_FALSE(cluster::arrival_of(c.s, resource_name{"vm"}));
+  c.probe("n3", "vm");
+  c.note();
+  CHECK(c.go().size() == 1);
+  CHECK(cluster::arrival_of(c.s, resource_name{"vm"}));
 }
 
 TEST_CASE("a migration: only to where all that it needs is up") {
