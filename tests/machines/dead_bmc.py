@@ -28,7 +28,7 @@ def test_the_pdu_fences_while_the_bmc_is_silent(make_lab, names):
     assert [each["subjects"]["devices"] for each in events(survivor, "fenced", node=names[-1])] == [["pdu"]]
     failures = events(survivor, "fence_failed", node=names[-1])
     if len(names) == 2 and not failures:  # the log had the fault of the BMC before the attempt, which then skipped it
-        assert survivor.findings("fence-device-unusable", device="bmc-n2")
+        assert survivor.findings("fence-device-unusable", device="bmc-n2", cause="no answer within")
         return
     failure, = failures
     assert failure["subjects"]["devices"] == [f"bmc-{names[-1]}"] and "no answer within" in failure["what"], failure
