@@ -64,7 +64,7 @@ void finding_publisher::set(command::finding_source source, std::vector<console:
   if (source == command::finding_source::links) {
     auto before = std::exchange(failed_checks_, {});
     for (const auto& f : findings)
-      if (const node_name peer{f.name}; online_.contains(peer) && voters_.contains(peer) && voters_.contains(self_))
+      if (const node_name peer{f.name}; online_.contains(peer) && voters_.contains(peer))
         failed_checks_[peer] = std::min(before[peer] + 1, checks_to_report_peer);
   }
   observed_[source] = std::move(findings);
@@ -74,11 +74,16 @@ void finding_publisher::set(command::finding_source source, std::vector<console:
 
 std::vector<console::finding> finding_publisher::relevant(command::finding_source source) const {
   auto findings = observed_.at(source);
-  if (source == command::finding_source::links)
-    std::erase_if(findings, [&](const console::finding& f) {
-      const auto checks = failed_checks_.find(node_name{f.name});
-      return checks == failed_checks_.end() || checks->second < checks_to_report_peer;
-    });
+  if (source == command::finding_source::links) {
+    const auto is_cut = [&](const node_name& peer) {
+      const auto checks = failed_checks_.find(peer);
+      return checks != failed_checks_.end() && checks->second >= checks_to_report_peer;
+    };
+    std::erase_if(findings, [&](const console::finding& f) { return !is_cut(node_name{f.name}); });
+    // Otherwise all non-voters of a site would report the witness of another.
+    const auto is_reached = [&](const node_name& voter) { return online_.contains(voter) && !is_cut(voter); };
+    if (!voters_.contains(self_) && std::ranges::count_if(voters_, is_reached) > 1) findings.clear();
+  }
   if (findings.size() > command::max_published_findings) findings.resize(command::max_published_findings);
   return findings;
 }

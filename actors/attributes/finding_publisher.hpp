@@ -23,7 +23,8 @@ public:
   void take(const cluster::delta& news);
 
   // Replaces all findings of the source. A source that was never set is left as it is in the log.
-  // For finding_source::links, each call is one check. Only online voters are reported, and only by a voter.
+  // For finding_source::links, each call is one check. Only online voters are reported.
+  // A non-voter reports them only if it depends on a single voter.
   void set(command::finding_source source, std::vector<console::finding> findings);
   // Only the leader writes finding_source::cluster.
   void release(command::finding_source source) { observed_.erase(source); }

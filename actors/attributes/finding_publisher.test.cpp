@@ -22,7 +22,10 @@ const finding full_disk{.kind = finding_kind::disk_space_low, .node = n1};
 const finding silent_n2{.kind = finding_kind::peer_unreachable, .node = n1, .name = "n2", .cause = "10.0.0.2:5410"};
 
 struct scene : cluster::test::script {
-  scene() { assemble(); }
+  explicit scene(config::cluster c = cluster::test::three_nodes())
+    : script(std::move(c)) {
+    assemble();
+  }
 
   // Returns the number of commands.
   int settle() {
@@ -106,6 +109,25 @@ TEST_CASE("published findings: a voter is reported after three failed checks wit
   CHECK_FALSE(check());
   REQUIRE(c.say(check().value()) == refusal::none);
   CHECK(c.kinds() == lines{"peer-unreachable"});
+}
+
+TEST_CASE("published findings: a non-voter reports silent voters only if it depends on a single voter") {
+  auto nodes = cluster::test::three_nodes();
+  nodes.nodes.push_back(std::exchange(nodes.nodes.front(), nodes.nodes.back())); // the first three vote
+  nodes.nodes.front().name = node_name{"n4"};
+  scene c{nodes};
+  REQUIRE(c.join("n4") == refusal::none);
+  auto after_checks = [&](const std::vector<finding>& silent) {
+    for (unsigned i = 0; i < attributes::checks_to_report_peer; ++i) c.observe(finding_source::links, silent);
+    return c.kinds();
+  };
+  auto silent_n3 = silent_n2;
+  silent_n3.name = "n3";
+  CHECK(after_checks({silent_n2}).empty());
+  CHECK(after_checks({silent_n2, silent_n3}) == lines{"peer-unreachable", "peer-unreachable"});
+  CHECK(after_checks({silent_n3}).empty());
+  c.lose("n2");
+  CHECK(after_checks({silent_n3}) == lines{"peer-unreachable"});
 }
 
 TEST_CASE("published findings: a node reports only about itself, in its own session") {

@@ -596,7 +596,7 @@ constexpr kind_entry entries[] = {
      "The link between {node} and {name} is down<: traffic is relayed by {nodes}><: no answer at {cause}>", "",
      "Fix the link before another failure occurs"},
     {peer_unreachable, "peer-unreachable", warning, scope::network, general,
-     "{node} gets no answer from {name}< at {cause}>", "They cannot form a quorum together",
+     "{node} gets no answer from {name}< at {cause}>", "They depend on a third node to relay their traffic",
      "Open that port for UDP and TCP in the firewalls of both nodes, or repair the link"},
     {network_down, "network-down", warning, scope::network, general,
      "A redundant network is down: {node} cannot reach {cause}", "",

@@ -139,6 +139,24 @@ def test_closed_port_withdraws_the_failover_promise(lab):
 
 
 @pytest.mark.slow
+def test_last_voter_of_a_non_voter_cannot_leave(lab):
+    c = lab(names=("n1", "n2", "n3", "n4"))
+    path = config(c)
+    path.write_text(path.read_text().replace("[node.n1]\n", "[node.n1]\nvoter = false\n"))
+    form(c, path)
+    leader = c[c.leader()]
+    others = [node for node in c if node.name not in ("n1", leader.name)]
+    with no_failover(c):
+        drop(c["n1"].machine.first, "ip", "input", *(f"ip saddr {node.cable.host}" for node in others))
+        c.wait("the leader knows both links", lambda: len(leader.findings("peer-unreachable", node="n1")) == 2)
+        for request in (["leave"], ["node", "remove", leader.name]):
+            answer = leader.troupe(*request, "--dry-run")
+            assert answer.status != 0 and "they lose contact" in answer.out + answer.err, answer
+        drop(c["n1"].machine.first, "ip", "input")
+        c.wait("the leader can leave", lambda: leader.troupe("leave", "--dry-run").status == 0)
+
+
+@pytest.mark.slow
 def test_dead_spare_network(lab):
     c = lab(names=TWO_NODES)
     form_on_two_networks(c)
