@@ -124,6 +124,22 @@ TEST_CASE("outages: a resource stays down while the instance that it must run wi
   CHECK(c.of("app").unplanned == outages::totals{1, 20s});
 }
 
+TEST_CASE("outages: a resource is down from the failure of its primary, although another primary serves") {
+  auto two_primaries = shop();
+  two_primaries.resources[1].promotable->max = 2;
+  two_primaries.colocations.push_back({.what = "web", .what_role = {}, .with = "redis", .with_role = role::promoted});
+  site c(two_primaries);
+  for (const auto* name : {"n1", "n2"}) c.run("redis", name);
+  for (const auto* name : {"n1", "n2"}) c.act(config::action::promote, "redis", name), c.done("redis", name);
+  c.pass(1min);
+  c.crash("redis", "n1", 10s);
+  c.pass(1s);
+  for (const auto* resource : {"app", "db"}) c.halt(resource, "n1");
+  for (const auto* resource : {"db", "app"}) c.run(resource, "n2");
+  CHECK(c.of("app").unplanned == outages::totals{1, 11s});
+  CHECK(c.of("redis").unplanned.count == 0);
+}
+
 TEST_CASE("outages: a stop without quorum is recorded when quorum returns") {
   site c;
   const auto lost = c.clock;

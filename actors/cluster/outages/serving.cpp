@@ -75,33 +75,41 @@ bool works(const state& s, const holder_key& key, const holder& h, bool as_prima
          up->unready->after == command::check_after::promote;
 }
 
-// The failure of a primary, or of a resource that runs once, is an outage by itself.
-bool binds_to_instance(const config::resolved_colocation& k) {
-  return k.rule.weight.must() && k.with.clone != nullptr && k.rule.with_role != role::promoted && k.rule.by.empty();
+// The failure of the only primary, or of a resource that runs once, is an outage by itself.
+bool binds_to_instance(const state& s, const config::resolved_colocation& k) {
+  if (!k.rule.weight.must() || k.with.clone == nullptr || !k.rule.by.empty()) return false;
+  if (k.rule.with_role != role::promoted) return true;
+  return s.has(feature::outage_ranges) && std::ranges::any_of(k.with.members_in(true), [](const config::subject* each) {
+           return each->as_resource->promotable->max > 1;
+         });
 }
 
-// `test` gets each clone that the resource must run with, and its holder on the node or null.
+// `test` gets the holder on the node, or null, of each clone that the resource must run with, and whether that has to
+// be a primary.
 template <class Test>
 std::optional<resource_name> find_companion(const state& s, const resource_name& resource, const node_name& node,
                                             Test test) {
   for (const auto* k : s.model().named(resource.text).colocations()) {
-    if (!binds_to_instance(*k) || left_alone(s, resource, node, group_of(s, resource))) continue;
+    if (!binds_to_instance(s, *k) || left_alone(s, resource, node, group_of(s, resource))) continue;
     for (const auto* member : k->with.members) {
       const auto& name = member->as_resource->name;
       const auto* held = s.find(holder_key{name, 0, node, member_of(s, node)->boot});
-      if (test(held != nullptr ? &held->value : nullptr) && !left_alone(s, name, node, group_of(s, name))) return name;
+      const bool as_primary = k->rule.with_role == role::promoted && member->promotable();
+      if (test(held != nullptr ? &held->value : nullptr, as_primary) && !left_alone(s, name, node, group_of(s, name)))
+        return name;
     }
   }
   return std::nullopt;
 }
 
-// An instance that has lost its companion is stopped soon. It must not count again while the failed one is gone, or
-// is only starting.
+// An instance that has lost its companion is stopped soon. It must not count again while the failed one is gone, is
+// only starting, or is not yet promoted.
 bool lacks_companion(const state& s, const holder_key& key, const outages::availability& before) {
   const bool is_down_here = before.is == outages::service_state::down && key.node == before.node;
-  const auto is_missing = [&](const holder* h) {
+  const auto is_missing = [&](const holder* h, bool as_primary) {
     if (h == nullptr) return is_down_here && s.version_of(key) != s.index();
-    return has_failed(*h) || (is_down_here && !std::holds_alternative<running>(h->now));
+    const bool is_back = std::holds_alternative<running>(h->now) && (!as_primary || h->role == role::promoted);
+    return has_failed(*h) || (is_down_here && !is_back && s.has(feature::outage_ranges));
   };
   return find_companion(s, key.resource, key.node, is_missing).has_value();
 }
@@ -110,7 +118,7 @@ bool lacks_companion(const state& s, const holder_key& key, const outages::avail
 
 std::optional<resource_name> failed_companion(const state& s, const resource_name& resource, const node_name& node) {
   return serving_detail::find_companion(s, resource, node,
-                                        [](const holder* h) { return h != nullptr && has_failed(*h); });
+                                        [](const holder* h, bool) { return h != nullptr && has_failed(*h); });
 }
 
 std::vector<resource_name> companions_of(const state& s, const resource_name& clone) {
@@ -119,7 +127,7 @@ std::vector<resource_name> companions_of(const state& s, const resource_name& cl
   for (const auto* named : {&r, r.parent}) {
     if (named == nullptr) continue;
     for (const auto* k : named->as_with)
-      if (serving_detail::binds_to_instance(*k))
+      if (serving_detail::binds_to_instance(s, *k))
         for (const auto* member : k->what.members) out.push_back(member->as_resource->name);
   }
   return out;

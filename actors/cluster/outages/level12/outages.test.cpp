@@ -32,6 +32,19 @@ TEST_CASE("outages at level 12: a power cut counts for a clone that the last nod
   CHECK(c.of("solo").unplanned == outages::totals{1, 20min});
 }
 
+TEST_CASE("outages at level 12: a resource serves while the instance that it must run with is starting") {
+  auto with_proxy = shop();
+  with_proxy.resources[3].clone.emplace();
+  with_proxy.colocations.push_back({.what = "web", .what_role = {}, .with = "solo", .with_role = {}});
+  site c(with_proxy, 12);
+  c.run("solo", "n1");
+  c.crash("solo", "n1");
+  c.halt("solo", "n1");
+  REQUIRE(c.of("app").is == outages::service_state::down);
+  REQUIRE(c.start("solo", "n1") == refusal::none);
+  CHECK(c.of("app").is == outages::service_state::serving);
+}
+
 TEST_CASE("outages at level 12: a stop without quorum is recorded when quorum returns") {
   site c(shop(), 12);
   const auto lost = c.clock;
