@@ -20,11 +20,17 @@ static void fit_steps(outages::record& o) {
     for (auto* at : {&step.from, &step.to}) *at = std::clamp(*at, o.began, std::max(o.began, o.changed));
 }
 
+static bool touches(const outages::record& o, const outages::periods& more) {
+  return united(o.counted.possible, more).size() < o.counted.possible.size() + more.size();
+}
+
 // A peer may yet report that it has served the address of a pair, and totals never decrease. So they count only what is
 // certain there.
 void bookkeeper::add(outages::availability& a, const outages::downtime& more) {
-  if (book_.find(a.outage) == nullptr || more == outages::downtime{}) return;
-  auto& o = book_.edit(a.outage);
+  if (book_.find(a.outage) != nullptr && more != outages::downtime{}) add(a, book_.edit(a.outage), more);
+}
+
+void bookkeeper::add(outages::availability& a, outages::record& o, const outages::downtime& more) {
   count(o, more);
   const auto possible = length_of(more.possible), certain = length_of(more.certain);
   const auto counted = fails_over_in_pair(s_, a.resource) ? certain : possible;
@@ -44,8 +50,24 @@ void bookkeeper::settle(outages::availability& a) {
 bool bookkeeper::extends_outage(const outages::availability& a, const outages::periods& more) const {
   const auto* o = book_.find(a.outage);
   if (o == nullptr || more.empty()) return false;
-  return (!o->is_planned() || length_of(more) <= report_delay) &&
-         united(o->counted.possible, more).size() < o->counted.possible.size() + more.size();
+  return (!o->is_planned() || length_of(more) <= report_delay) && touches(*o, more);
+}
+
+// A node that returns late can report more of an outage that another one has already followed.
+bool bookkeeper::add_to_earlier_outage(outages::availability& a, const outages::downtime& more) {
+  const auto* latest = book_.find(a.outage);
+  if (latest == nullptr || more.possible.empty() || date_in(*latest, more.possible.back().to) >= latest->began)
+    return false;
+  const auto all = book_.all();
+  const auto found = std::ranges::find_if(all, [&](const outages::record* o) {
+    return o->is_over() && !o->is_planned() && touches(*o, more.possible) &&
+           std::ranges::contains(o->resources, a.resource, &outages::affected_resource::resource);
+  });
+  if (found == all.end()) return false;
+  auto& o = book_.edit((*found)->id);
+  add(a, o, more);
+  o.changed = std::max(o.changed, date_in(o, more.possible.back().to));
+  return true;
 }
 
 void bookkeeper::cut(outages::availability& a, const node_name& node, const onset& first) {
@@ -55,6 +77,7 @@ void bookkeeper::cut(outages::availability& a, const node_name& node, const onse
   const auto lost = cut_terms(a.terms, node, now_ - first.age, ago(first.certain_for), ago(first.back_for), now_);
   const bool serves = has_open_term(a.terms);
   if (a.is == service_state::unwanted) return;
+  if ((serves || a.is == service_state::down) && add_to_earlier_outage(a, lost)) return;
   if (a.is == service_state::down) {
     if (lost.possible.empty() || length_of(lost.possible) <= report_delay) return add(a, lost);
     if (book_.find(a.outage)->is_planned() && !outages::is_planned(first.why.kind))

@@ -43,6 +43,8 @@ private:
     std::uint64_t from = 0, to = 0;
   };
   void add(outages::availability& a, const outages::downtime& more);
+  void add(outages::availability& a, outages::record& o, const outages::downtime& more);
+  bool add_to_earlier_outage(outages::availability& a, const outages::downtime& more);
   void describe(outages::record& o, const onset& first, const outages::downtime& past);
   [[nodiscard]] bool extends_outage(const outages::availability& a, const outages::periods& more) const;
 

@@ -36,6 +36,33 @@ TEST_CASE("outages: a failed track is downtime from its last good test, although
   CHECK(outages::story_text(c.only().what).starts_with("the link or a track of vip failed on n1: refused"));
 }
 
+TEST_CASE("outages: a late report of a track extends the outage that it belongs to, and not the latest one") {
+  tracked_site c(0);
+  c.track(address::verdict::holds);
+  c.pass(1min);
+  const auto silent_from = c.clock;
+  c.pass(4s);
+  c.silence("n1", 4s);
+  c.fence("n1");
+  c.pass(1s);
+  for (const auto* resource : {"db", "app", "vip"}) c.run(resource, "n2");
+  c.pass(10s);
+  c.crash("vip", "n2");
+  c.halt("vip", "n2");
+  c.pass(2s);
+  SUBCASE("which is over") {
+    c.run("vip", "n2");
+  }
+  SUBCASE("which is in progress") {}
+  const auto second = c.s.find(outage_key{2})->value;
+  c.boot("n1", 2);
+  c.track(address::verdict::holds, {{silent_from - 1s, silent_from, c.clock}});
+  CHECK(c.s.find(outage_key{1})->value.downtime == 6s);
+  CHECK(c.s.find(outage_key{2})->value.began == second.began);
+  CHECK(c.s.find(outage_key{2})->value.relapses == 0);
+  CHECK(c.of("vip").unplanned == outages::totals{2, 8s});
+}
+
 TEST_CASE("outages: an address that nobody holds is certainly down without quorum") {
   tracked_site c(0);
   c.track(address::verdict::holds);
