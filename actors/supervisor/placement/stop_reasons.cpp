@@ -189,7 +189,12 @@ std::optional<cause> own_reason(const cluster::state& s, const cluster::holder_k
     return cause{cause_kind::node_lost, key.node};
   if (cluster::outage_rules::has_failed(h)) return failure_of(s, key.resource, key.node);
   const auto* assigned = s.find(cluster::assignment_key{key.resource});
-  if (assigned != nullptr && !keeps(assigned->value.places, key.node, h.role)) return assigned->value.why;
+  if (assigned != nullptr && !keeps(assigned->value.places, key.node, h.role)) {
+    // A clone can leave several nodes at once, and its assignment has the reason of only one.
+    const auto& why = assigned->value.why;
+    const bool is_of_other_node = why && why->node != key.node && drain_of(s, why->node) == why;
+    return is_of_other_node ? drain_of(s, key.node).or_else([&] { return why; }) : why;
+  }
   if (const auto due = cluster::restart_due(s, key.resource, key.node))
     return operation_on(s, {key.resource}, key.node)
         .value_or(cause{cause_kind::restart, key.node, key.resource, {}, {}, *due});

@@ -57,6 +57,21 @@ TEST_CASE("stop reasons: a move has the reason of its placement, also for what d
   CHECK(c.reason("web") == expected);
 }
 
+TEST_CASE("stop reasons: each instance of a clone stops for the standby of its own node") {
+  auto proxy = plain("proxy");
+  proxy.clone.emplace();
+  planned c(of({proxy}));
+  c.assign("proxy", {"n1", "n2"});
+  c.settle();
+  const auto placed_at = c.s.index();
+  for (const auto* name : {"n1", "n2"}) c.operator_says(command::directive{directive_kind::standby, name});
+  std::vector<command::assignment> items{{resource_name{"proxy"}, {}}};
+  explain_moves(c.s, items, placed_at);
+  REQUIRE(c.say(command::assigned{items}) == refusal::none);
+  for (const auto* name : {"n1", "n2"})
+    CHECK(reason_of_stop(c.s, planned::cell("proxy", name)).value().node.text == name);
+}
+
 TEST_CASE("stop reasons: a link fault stays the reason when it is over before the stop") {
   on_n1 c;
   REQUIRE(cluster::test::report_tracking(c, "n1", "vip", {verdict::failed}) == refusal::none);
