@@ -45,6 +45,8 @@ void checks::begin(std::shared_ptr<const config::resource> definition, const upk
     r.due = check_again ? now : now + m.interval;
     rows_.push_back(r);
   }
+  if (role_ == config::role::promoted && definition_->promotable && !definition_->promotable->by_position)
+    run_by(now + after_promotion);
 }
 
 std::optional<std::size_t> checks::due(instant now) const {

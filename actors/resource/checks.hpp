@@ -21,6 +21,10 @@ namespace troupe::resource {
 inline constexpr std::uint32_t silent_monitors_borne = 1; // where nothing is said
 inline constexpr duration after_silence = std::chrono::seconds{1}; // until the next one, unless its interval is shorter
 
+// Until a primary's first monitor, in which agents set the promotion scores. With the old ones, it can lose its role.
+// The wait leaves the agent to the notifications and the health check, which dependents wait for.
+inline constexpr duration after_promotion = std::chrono::seconds{1};
+
 inline constexpr duration least_hurry_pause = std::chrono::seconds{1}; // between two monitors for ended processes
 
 // Whether an instance has stayed up for console::stability_time, and has passed its most frequent monitor after that.

@@ -36,6 +36,18 @@ TEST_CASE("failures in a row are borne as often as configured") {
   CHECK(w.says(exit_of(0)) == "healthy");
 }
 
+TEST_CASE("a new primary is monitored after a second, if its agent sets promotion scores") {
+  for (const bool by_position : {false, true}) {
+    auto definition = definition_of("db", {monitor_every(15s)});
+    definition.promotable.emplace().by_position = by_position;
+    upkeep as;
+    as.role = config::role::promoted;
+    checks core;
+    core.begin(std::make_shared<const config::resource>(definition), as, instant{100s});
+    CHECK(core.next_deadline() == instant{by_position ? 115s : 101s});
+  }
+}
+
 TEST_CASE("an instance is stable when a monitor has passed ten seconds after its start") {
   for (const duration interval : {3s, 10s, 3600s}) {
     watched w({monitor_every(interval)});

@@ -123,8 +123,8 @@ static row<Owner> clone_key(row_list<Owner> own_keys) {
           "Start and promote instances one at a time, and stop them in reverse order. Among instances that can start, "
           "the first by node name is next."),
       key("notify", &options::notify, boolean(),
-          "Call the agent's `notify` action on all instances before and after each start, stop, promotion and "
-          "demotion."),
+          "Call the agent's `notify` action on the running instances before and after each start, stop, promotion "
+          "and demotion."),
   };
   return key_group("clone", &Owner::clone, "Run instances on several nodes.", keys, own_keys);
 }
