@@ -24,6 +24,17 @@ TEST_CASE("findings: the reference lists exactly the kinds of the catalog") {
   CHECK(documented.empty());
 }
 
+TEST_CASE("findings: the text of an alert needs no time, because the log has none") {
+  for (const auto& entry : finding_catalog()) {
+    if (entry.label > urgency::warning || entry.scope == finding_scope::quorum) continue;
+    CAPTURE(std::string(entry.name));
+    for (const auto pattern : {entry.what, entry.impact, entry.way_out}) {
+      const auto at = pattern.find("{time}");
+      CHECK((at == std::string_view::npos || pattern.find('>', at) < pattern.find('<', at)));
+    }
+  }
+}
+
 TEST_CASE("findings: every kind has a unique name and a valid text") {
   for (const auto& entry : finding_catalog()) {
     CAPTURE(std::string(entry.name));
