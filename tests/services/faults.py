@@ -187,14 +187,22 @@ def missing(t: Trial, node: Any) -> float:
 
 def rested(t: Trial, node: Any) -> float:
     """the last on standby"""
+    def retire(n: Any) -> None:
+        t.manager.standby(n, True)
+        wait("its instance has stopped",
+             lambda: not machines.processes(n, t.service.program) and t.c.holders(n) is not None)
+
     stale, other = (n for n in t.c if n is not node)
     t.manager.standby(stale, True)
     wait("two serve", lambda: t.is_at_rest([n for n in t.c if n is not stale]))
     t.writes()
+    last = [other, node]
+    if t.service.kills_waiting_commits:
+        retire(last.pop(0))
+        t.writes()
     since = t.begin_outage(downtime.STANDBY)
-    for n in (other, node):
-        t.manager.standby(n, True)
-        wait("its server has ended", lambda: not machines.processes(n, t.service.program))
+    for n in last:
+        retire(n)
     alone = time.monotonic()
     t.manager.standby(stale, False)
     wait("the operator is asked", lambda: t.client.count(alone) or advice.asks_back(t.status(), node))

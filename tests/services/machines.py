@@ -1,12 +1,14 @@
 """What is done on, and seen of, a lab's machine from outside."""
 import contextlib
+import ctypes
 import os
 import pathlib
 import re
 import shutil
 import signal
+import socket
 import subprocess
-from typing import Any, Iterator
+from typing import Any, BinaryIO, Iterator
 
 OWN_DISK = str(pathlib.Path(__file__).with_name("own-disk"))
 
@@ -92,6 +94,34 @@ def has_address(node: Any, address: str) -> bool:
     """Asked of the kernel: proc(5), fib_trie."""
     routes = read(f"/proc/{node.machine.first}/net/fib_trie")
     return node.machine.on() and re.search(rf"\|-- {re.escape(address)}\n\s+/32 host LOCAL", routes) is not None
+
+
+def serves_address(node: Any, address: str) -> bool:
+    """An address stays on its interface for a while after its gate has closed. Linux then refuses to send from it."""
+    if not has_address(node, address):
+        return False
+    try:
+        with in_network_of(node.machine.first), socket.socket(type=socket.SOCK_DGRAM) as probe:
+            probe.bind((address, 0))
+            probe.sendto(b"", probe.getsockname())
+    except OSError:
+        return False
+    return True
+
+
+@contextlib.contextmanager
+def in_network_of(pid: int) -> Iterator[None]:
+    """For this thread, and the threads and programs that it starts."""
+    def enter(namespace: BinaryIO) -> None:
+        if ctypes.CDLL(None, use_errno=True).setns(namespace.fileno(), 0) != 0:
+            raise OSError(ctypes.get_errno(), "setns")
+
+    with open("/proc/thread-self/ns/net", "rb") as ours, open(f"/proc/{pid}/ns/net", "rb") as its:
+        enter(its)
+        try:
+            yield
+        finally:
+            enter(ours)
 
 
 def read(path: str) -> str:

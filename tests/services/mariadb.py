@@ -11,6 +11,7 @@ from .mysql import Mysql
 class Mariadb(Mysql, ByPosition):
     page, resource = "mariadb", "mariadb"
     replication_port = 3306
+    kills_waiting_commits = True
 
     def prepare(self, c: Any) -> None:
         self.install(c, self.files[1])

@@ -21,6 +21,7 @@ LEAD = f"ra:transfer_leadership({{{QUEUE}, node()}}, {{{QUEUE}, node()}})."
 class Rabbitmq(Rabbit):
     page = "rabbitmq"
     queue = {"destination": "/queue/written", "x-queue-type": "quorum"}
+    forced_boot = 0  # the first process of the machine whose broker was last forced to start
 
     def is_whole(self, nodes: list[Any]) -> bool:
         """A queue is on the brokers that were there when it was made."""
@@ -58,10 +59,12 @@ class Rabbitmq(Rabbit):
 
     def go_on_without(self, c: Any, status: advice.Status, newest: Any, behind: Any) -> str | None:
         """The file is what `rabbitmqctl force_boot` leaves for the next start."""
-        word = machines.disk(newest, f"/var/lib/rabbitmq/mnesia/rabbit@{newest.name}/force_load")
-        if word.exists() or not any("rabbitmqctl force_boot" in f["way_out"] for f in status.of_kind("peers-awaited")):
+        if self.forced_boot == newest.machine.first:  # the advice is shown until the other broker has started too
             return None
-        word.touch()
+        if not any("rabbitmqctl force_boot" in f["way_out"] for f in status.of_kind("peers-awaited")):
+            return None
+        self.forced_boot = newest.machine.first
+        machines.disk(newest, f"/var/lib/rabbitmq/mnesia/rabbit@{newest.name}/force_load").touch()
         for pid in machines.processes(newest, self.program):
             os.kill(pid, signal.SIGKILL)
         return "force one to boot"

@@ -28,6 +28,7 @@ class Service(abc.ABC):
     guard = ""                         # a resource that serves no client; an outage of it alone has no gap to compare
     own_timeout = 0.0                  # seconds for which its members may take no write after they lose a peer
     replication_port = 0               # of the primary, to which its replicas connect; 0: they do not
+    kills_waiting_commits = False      # a demotion kills the server while a commit waits for a replica that has left
     manager: Manager                   # once its machines are there
 
     def __init__(self) -> None:

@@ -1,10 +1,9 @@
 """A service on its machines, its client, and an operator who does only what cannot be avoided."""
 import contextlib
-import ctypes
 import math
 import pathlib
 import time
-from typing import Any, BinaryIO, Callable, Iterator, NamedTuple
+from typing import Any, Callable, Iterator, NamedTuple
 
 from lab import cluster, network
 
@@ -40,7 +39,7 @@ class Trial:
         self.c, self.service, self.manager = c, service, service.manager
         self.nodes = [c[name] for name in service.nodes]
         self.client = Writer(service.write)
-        self.address = Watch(c, lambda n: machines.has_address(n, ADDRESS), 0.05)
+        self.address = Watch(c, lambda n: machines.serves_address(n, ADDRESS), 0.05)
         self.primary = Watch(c, service.is_only_primary, 1.0)
         self.by_hand: list[str] = []
         self.causes: list[Cause] = []
@@ -119,12 +118,6 @@ class Trial:
         self.primary.end()
 
 
-def enter(namespace: BinaryIO) -> None:
-    """For this thread, and the threads and programs that come of it."""
-    if ctypes.CDLL(None, use_errno=True).setns(namespace.fileno(), 0) != 0:
-        raise OSError(ctypes.get_errno(), "setns")
-
-
 @contextlib.contextmanager
 def lab(programs: pathlib.Path, agents: list[str], names: tuple[str, ...] = Service.nodes) -> Iterator[Any]:
     """Meanwhile we are on its network, and on no other."""
@@ -132,12 +125,8 @@ def lab(programs: pathlib.Path, agents: list[str], names: tuple[str, ...] = Serv
                          names=names) as c:
         # The client is at the switch, which would else change its hardware address with each cable.
         c.network.ip("link set br0 address 02:00:00:00:00:fa", f"addr add {network.Switch.PREFIX}250/24 dev br0")
-        with open("/proc/thread-self/ns/net", "rb") as ours, open(f"/proc/{c.network.holder.pid}/ns/net", "rb") as its:
-            enter(its)
-            try:
-                yield c
-            finally:
-                enter(ours)
+        with machines.in_network_of(c.network.holder.pid):
+            yield c
 
 
 @contextlib.contextmanager
