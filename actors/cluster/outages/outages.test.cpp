@@ -127,7 +127,8 @@ TEST_CASE("outages: a resource stays down while the instance that it must run wi
 TEST_CASE("outages: a resource is down from the failure of its primary, although another primary serves") {
   auto two_primaries = shop();
   two_primaries.resources[1].promotable->max = 2;
-  two_primaries.colocations.push_back({.what = "web", .what_role = {}, .with = "redis", .with_role = role::promoted});
+  two_primaries.colocations.push_back(
+      {.what = "web", .what_role = {}, .with = "redis", .with_role = config::role::promoted});
   site c(two_primaries);
   for (const auto* name : {"n1", "n2"}) c.run("redis", name);
   for (const auto* name : {"n1", "n2"}) c.act(config::action::promote, "redis", name), c.done("redis", name);

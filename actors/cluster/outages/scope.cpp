@@ -26,7 +26,7 @@ scope scope_of(const transaction& t, const command::command& c) {
     maintenance_changed |= request != nullptr && request->kind == command::directive_kind::maintenance;
   }
   // A track that has failed during maintenance is no longer planned, and no new result says so.
-  if (maintenance_changed || out.wishes_changed)
+  if ((maintenance_changed || out.wishes_changed) && s.has(feature::outage_ranges))
     for (const auto& [key, held] : s.all<holder_key>())
       if (is_address(s, key.resource) && is_in_outage(s, key.resource)) out.resources[key.resource].insert(key);
   if (const auto* served = served_in(c.what)) {

@@ -42,6 +42,7 @@ TEST_CASE("outages at level 12: a resource serves while the instance that it mus
   c.halt("solo", "n1");
   REQUIRE(c.of("app").is == outages::service_state::down);
   REQUIRE(c.start("solo", "n1") == refusal::none);
+  c.report("n1", {command::monitored{resource_name{"app"}, 0, true, 0}});
   CHECK(c.of("app").is == outages::service_state::serving);
 }
 
