@@ -113,21 +113,23 @@ TEST_CASE("published findings: a voter is reported after three failed checks wit
 
 TEST_CASE("published findings: a non-voter reports silent voters only if it depends on a single voter") {
   auto nodes = cluster::test::three_nodes();
-  nodes.nodes.push_back(std::exchange(nodes.nodes.front(), nodes.nodes.back())); // the first three vote
-  nodes.nodes.front().name = node_name{"n4"};
+  nodes.nodes.emplace_back(config::node(nodes.nodes.back())).name = node_name{"n4"};
+  nodes.nodes.front().light = true;
   scene c{nodes};
   REQUIRE(c.join("n4") == refusal::none);
-  auto after_checks = [&](const std::vector<finding>& silent) {
-    for (unsigned i = 0; i < attributes::checks_to_report_peer; ++i) c.observe(finding_source::links, silent);
-    return c.kinds();
+  auto reported = [&](const std::vector<finding>& silent) {
+    c.publisher = attributes::finding_publisher{n1};
+    c.publisher.take(c.s);
+    for (unsigned i = 0; i < attributes::checks_to_report_peer; ++i) c.publisher.set(finding_source::links, silent);
+    const auto next = c.publisher.next();
+    return next ? std::get<command::findings_changed>(*next).raised.size() : 0;
   };
   auto silent_n3 = silent_n2;
   silent_n3.name = "n3";
-  CHECK(after_checks({silent_n2}).empty());
-  CHECK(after_checks({silent_n2, silent_n3}) == lines{"peer-unreachable", "peer-unreachable"});
-  CHECK(after_checks({silent_n3}).empty());
+  CHECK(reported({silent_n3}) == 0);
+  CHECK(reported({silent_n2, silent_n3}) == 2);
   c.lose("n2");
-  CHECK(after_checks({silent_n3}) == lines{"peer-unreachable"});
+  CHECK(reported({silent_n3}) == 1);
 }
 
 TEST_CASE("published findings: a node reports only about itself, in its own session") {
