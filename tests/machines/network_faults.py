@@ -149,8 +149,8 @@ def test_last_voter_of_a_non_voter_cannot_leave(lab):
     with no_failover(c):
         drop(c["n1"].machine.first, "ip", "input", *(f"ip saddr {node.cable.host}" for node in others))
         c.wait("the leader knows both links", lambda: len(leader.findings("peer-unreachable", node="n1")) == 2)
-        for request in (["leave"], ["node", "remove", leader.name]):
-            answer = leader.troupe(*request, "--dry-run")
+        for answer in (leader.troupe("leave", "--dry-run"),
+                       others[0].troupe("node", "remove", leader.name, "--dry-run")):
             assert answer.status != 0 and "they lose contact" in answer.out + answer.err, answer
         drop(c["n1"].machine.first, "ip", "input")
         c.wait("the leader can leave", lambda: leader.troupe("leave", "--dry-run").status == 0)
