@@ -173,8 +173,12 @@ private:
                        why.kind != blocker_kind::not_running;
     if (waits && (!existing(own) || std::ranges::none_of(groups_[own], explains_wait))) {
       if (why.scope == blocker_scope::request) return collect(existing(own).value_or(shared), resource_waiting, r);
-      groups_[own].push_back(
-          {.kind = resource_waiting, .node = root.cause->node, .resource = r, .what = root.cause->what});
+      groups_[own].push_back({.kind = resource_waiting,
+                              .node = root.cause->node,
+                              .resource = r,
+                              .resources = {r},
+                              .cause = root.cause->what,
+                              .what = root.cause->what});
     }
     if (existing(own) || named_.contains(r) || root.wanted == config::role::stopped) return existing(own);
     return collect(topic_of_kind(resource_not_running), resource_not_running, r);

@@ -5,6 +5,7 @@
 #include "actors/console/inquiry/plan_view.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
 #include "actors/supervisor/testing/planned.hpp"
+#include "messages/findings/published.hpp"
 #include "messages/findings/testing.hpp"
 
 namespace troupe::console::resource_findings_test {
@@ -237,6 +238,20 @@ TEST_CASE("resources: a stopped resource is no cause if the order does not need 
     for (const auto& node : {n1, n2, n3}) c.request({.kind = directive_kind::ban, .subject = "mail", .node = node});
     CHECK(c.cause("mail").starts_with("mail is banned from n"));
   }
+}
+
+TEST_CASE("resources: the alert about a wait names the resource and the cause") {
+  const shop c;
+  const resource_name mail{"mail"};
+  node_status view{
+      .node = n3, .session = session_id{1}, .cluster = whole_status(c.s, c.clock), .replica = {part::leader, n3}};
+  auto& line = *std::ranges::find(view.cluster->services, mail, &service_line::resource);
+  line.now = service_state::waits;
+  line.cause = resource_cause{"waiting", mail, n3, "n3 is busy", ""};
+  const auto all = flattened(assess_health(view).problems);
+  const auto waits = std::ranges::find(all, finding_kind::resource_waiting, &finding::kind);
+  REQUIRE(waits != all.end());
+  CHECK(describe(from_published({}, to_published(*waits))).what == "mail is waiting, because n3 is busy");
 }
 
 TEST_CASE("requests: only what the request has to change is an obstacle") {

@@ -1,6 +1,7 @@
 // What the cluster tells an operator in each state. The answers are pinned in answers/, so that each changed sentence
 // is a visible decision. TROUPE_REWRITE_ANSWERS=1 rewrites the files.
 #include "actors/diagnosis/blocker.hpp"
+#include "messages/findings/published.hpp"
 #include "tests/simulated/requests/sending.hpp"
 #include "tests/simulated/requests/states.hpp"
 #include "tools/client/views/forecast/rehearsal.hpp"
@@ -39,6 +40,14 @@ bool names_cause(const console::problem& p, const console::resource_cause& cause
     }
     return f.resource == cause.resource || std::ranges::contains(f.resources, cause.resource);
   });
+}
+
+// An alert has only the subjects of a finding, and takes its text from the catalog. A missing subject leaves a gap.
+void check_alert_text(const console::finding& f) {
+  static const std::regex gap(R"(^ |  | [:,.]( |$)| $| `[.,])");
+  if (urgency_of(f) > console::urgency::warning || entry_of(f.kind).scope == console::finding_scope::quorum) return;
+  const auto text = text_of(describe(console::from_published({}, console::to_published(f))));
+  if (std::regex_search(text, gap)) throw std::runtime_error("an alert would say '" + text + "'");
 }
 
 // Each question goes to its own copy of the cluster, so all of them meet the same state.
@@ -85,6 +94,8 @@ private:
     auto out = view.summary + "\n" + view.survives + "\n";
     for (const auto& p : view.problems) {
       if (p.label == console::urgency::notice) continue;
+      check_alert_text(p.cause);
+      std::ranges::for_each(p.consequences, check_alert_text);
       out += fmt::format("[{}] {}\n", console::entry_of(p.cause.kind).name, p.cause.what);
       for (const auto& line : cli::detail_lines(p, false)) out += "  " + line + "\n";
     }
