@@ -118,7 +118,9 @@ std::optional<onset> evidence::of_lease(const resource_name& resource, const nod
       (served_in(c_.what) == nullptr && holder_on(s_, resource, node) != nullptr))
     return std::nullopt;
   const auto lapsed = served_in(c_.what) == nullptr ? lapsed_for(node) : outages::span{};
-  return with_absence(s_, {{cause_kind::lease_expired, node}, lapsed + tolerate_of(s_)}, resource, node, false);
+  auto out = with_absence(s_, {{cause_kind::lease_expired, node}, lapsed + tolerate_of(s_)}, resource, node, false);
+  // The voter of a pair has not observed its peer while it was absent itself.
+  return served_in(c_.what) != nullptr ? with_absence(s_, std::move(out), resource, c->node, false) : out;
 }
 
 std::optional<onset> evidence::about(const resource_name& resource, const node_name& node) {

@@ -104,12 +104,20 @@ void reported_gaps::add_service(transaction& t) {
   for (const auto& [resource, periods] : taken_back) keeper_.uncount_shared(resource, periods);
 }
 
+// A new daemon cannot know when its peer last served. If the log has not heard from the peer either, that time is open.
+void reported_gaps::cut_absent_peer(outages::availability& a, const std::set<node_name>& serving) {
+  const auto peer = peer_in_pair(s_, told_->holder);
+  if (!peer || serving.contains(*peer) || s_.find(absence_key{*peer}) == nullptr) return;
+  keeper_.cut(a, *peer, with_absence(s_, {{outages::cause_kind::lease_expired, *peer}}, a.resource, *peer, false));
+}
+
 void reported_gaps::cut_gaps(outages::availability& a, const std::set<node_name>& serving) {
   const auto* told = find(a.resource);
   if (told == nullptr) return;
   for (const auto& gap : told->gaps) {
     auto first = onset_of(a.resource, gap);
     const auto& node = first.why.node;
+    if (gap.why == gap_cause::unknown) cut_absent_peer(a, serving);
     // The gate of a daemon that restarts quickly stays open.
     if (gap.why == gap_cause::unknown && first.age - *first.back_for < tolerate_of(s_)) continue;
     // The reporter may not know that the log has started the address since.

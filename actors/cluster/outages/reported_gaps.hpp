@@ -17,6 +17,7 @@ public:
   void cut_gaps(outages::availability& a, const std::set<node_name>& serving);
 
 private:
+  void cut_absent_peer(outages::availability& a, const std::set<node_name>& serving);
   [[nodiscard]] const address::served_address* find(const resource_name& resource) const;
   [[nodiscard]] node_name last_holder(const address::service_gap& gap) const;
   [[nodiscard]] onset onset_of(const resource_name& resource, const address::service_gap& gap) const;

@@ -145,6 +145,29 @@ TEST_CASE("the time before the stand-in's boot counts as downtime, and the time 
   CHECK(c.outages().at(0).downtime == c.clock - 50min - began + 10s);
 }
 
+TEST_CASE("a holder that was not heard since the voter's restart may have been down for all that time") {
+  pair_script c;
+  c.run("vip", "n2");
+  c.clock += 2h;
+  c.reboot_voter(1h);
+  REQUIRE(c.stop("vip", "n2") == refusal::none);
+  c.clock += 3s;
+  REQUIRE(c.serves("n1", n1, {after_gaps({{3s, 0s, gap_cause::unknown}})}) == refusal::none);
+  CHECK(c.longest_downtime() >= 1h + 3s);
+  CHECK_FALSE(c.outages().back().is_planned());
+}
+
+TEST_CASE("the voter's observation of a lost peer ends with the voter's daemon") {
+  pair_script c;
+  c.run("vip", "n2");
+  REQUIRE(c.serves("n1", n2, {{vip}}) == refusal::none);
+  c.lose("n2");
+  c.clock += 2h;
+  c.reboot_voter(1h);
+  REQUIRE(c.serves("n1", n2, {}) == refusal::none);
+  CHECK(c.longest_downtime() >= 1h);
+}
+
 TEST_CASE("a stand-in's late report corrects the outage that the voter's observation has ended") {
   pair_script c;
   c.run("vip", "n1");
