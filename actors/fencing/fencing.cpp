@@ -190,8 +190,6 @@ void heard(fencing_actor* self, const command::command& said, const outcome& ans
 
 void say_it(fencing_actor* self, command::command c) {
   auto& state = self->state;
-  if (auto* lost = std::get_if<command::node_lost>(&c.what); lost != nullptr && lost->off_plugs == 0)
-    lost->silence = std::chrono::floor<std::chrono::milliseconds>(env::now_of(self) - state.silent_since);
   // No time-out: the desk follows the command to its outcome, through whatever happens to leaders.
   self->request(state.set.ledger, caf::infinite, cluster::submit{"fence/" + target_of(c).text, c})
       .then([self, c](const cluster::told_outcome& told) { heard(self, c, told.answer); },
@@ -203,13 +201,28 @@ void say_it(fencing_actor* self, command::command c) {
             });
 }
 
+// A follower exchanges no messages with the other followers. The replica knows their silence from the former leader.
+void say_loss_in_split(fencing_actor* self, const command::command& loss) {
+  const auto say_with = [self, loss](const consensus::contact_list& contacts) {
+    auto dated = loss;
+    auto& lost = std::get<command::node_lost>(dated.what);
+    const auto contact = std::ranges::find(contacts.members, lost.node, &consensus::member_contact::node);
+    const auto last = contact != contacts.members.end() && contact->heard ? *contact->heard : self->state.silent_since;
+    lost.silence = std::chrono::floor<std::chrono::milliseconds>(env::now_of(self) - last);
+    say_it(self, std::move(dated));
+  };
+  self->request(self->state.set.replica, state_patience, consensus::ask_contacts{})
+      .then(say_with, [say_with](const caf::error&) { say_with({}); });
+}
+
 void carry_out_one(fencing_actor* self, duties::say& s) {
   if (auto* failed = std::get_if<command::fence_failed>(&s.what.what);
       failed != nullptr && self->state.env->planted(env::plant::deny_sent_off))
     failed->sent_no_off = true;
-  if (const auto* lost = std::get_if<command::node_lost>(&s.what.what); lost != nullptr && lost->off_plugs != 0)
-    return if_still_silent(self, std::move(s.what), [self](command::command c) { say_it(self, std::move(c)); });
-  say_it(self, std::move(s.what));
+  const auto* lost = std::get_if<command::node_lost>(&s.what.what);
+  if (lost == nullptr) return say_it(self, std::move(s.what));
+  if (lost->off_plugs == 0) return say_loss_in_split(self, s.what);
+  if_still_silent(self, std::move(s.what), [self](command::command c) { say_it(self, std::move(c)); });
 }
 
 void note(fencing_actor* self, std::string lane, command::attributes what, auto failed) {

@@ -29,11 +29,7 @@ outages::cause evidence::fault(cause_kind kind, const resource_name& resource, c
 std::optional<onset> evidence::of_node(const node_name& node) const {
   if (const auto* c = std::get_if<command::node_lost>(&c_.what); c != nullptr && c->node == node) {
     const bool only_daemon = c_.from.why == reason::daemon_away;
-    auto silence = std::clamp(c->silence, outages::span{}, longest_age);
-    // The winner of an even split may have been a follower, which hears only from its leader.
-    const auto* absent = s_.find(absence_key{node});
-    if (absent != nullptr && !absent->value.is_estimated && c_.from.why == reason::result)
-      silence = std::min(silence, span(absent->value.from, steady_time(s_, s_.now())));
+    const auto silence = std::clamp(c->silence, outages::span{}, longest_age);
     return onset{.why = {only_daemon ? cause_kind::daemon_lost : cause_kind::node_lost, node},
                  .age = silence,
                  .doubt = only_daemon ? uncertainty::served_until_fenced : uncertainty::not_fenced,
