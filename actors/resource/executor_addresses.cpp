@@ -78,8 +78,11 @@ void on_lease_starved(executor_actor* self, const address::lease_starved& told) 
   }
 }
 
+// After a pause, the news of an expired lease can arrive later than the stop that followed it.
 executor_state::interruption& note_unserved(executor_actor* self, const instance& what, instant since) {
-  return self->state.unserved.try_emplace(what, executor_state::interruption{since}).first->second;
+  auto& known = self->state.unserved.try_emplace(what, executor_state::interruption{since}).first->second;
+  known.since = std::min(known.since, since);
+  return known;
 }
 
 static void set_end_of_service(executor_actor* self, command::call_details& call, instant since) {
