@@ -185,7 +185,7 @@ void look_at_open(executor_actor* self) {
   if (has_to_decide_alone(self) && !to_stop_without_quorum(self).empty())
     return be_alone(self, env::log_kind::stopping_without_quorum,
                     "no quorum for at least " + conf::to_text(state.set.timers.no_contact_stop), false);
-  if (view.here() == standing::cast_out) return close(self, "the cluster declared this node lost");
+  if (view.session_is_lost()) return close(self, "the cluster declared this node lost");
   if (state.reports->lost_its_way(view.session()))
     close(self, fmt::format("status reports are rejected: {}", plain_text(state.reports->last_refusal())));
 }

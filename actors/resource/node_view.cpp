@@ -341,6 +341,10 @@ standing node_view::here() const {
   return cluster::is_present(*member_) ? standing::active : standing::none;
 }
 
+bool node_view::session_is_lost() const {
+  return here() == standing::cast_out || (boot_is_dead() && session_.value != 0 && member_->session == session_);
+}
+
 const cluster::holder* node_view::held(const instance& what) const {
   if (!this_boot()) return nullptr;
   auto found = holders_.find({what.resource, what.ordinal, self_, member_->boot});

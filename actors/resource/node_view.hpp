@@ -67,6 +67,7 @@ public:
 
   [[nodiscard]] bool follows() const { return configuration_ != nullptr; } // has been given a state
   [[nodiscard]] standing here() const;
+  [[nodiscard]] bool session_is_lost() const; // a snapshot can skip `cast_out`
   [[nodiscard]] session_id session() const { return session_; }
   [[nodiscard]] log_index index() const { return index_; }
   [[nodiscard]] std::uint64_t reports() const {
