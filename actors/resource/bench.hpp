@@ -101,6 +101,7 @@ public:
   call_number last;          // of the call that is under way
   agents::command last_call; // of run_program
   command::call_details last_details;
+  std::optional<instant> last_served_until;
   ask_turn last_ask;
   hear_of_ends heard;        // the last one
 
@@ -199,6 +200,7 @@ private:
     if (auto* l = std::get_if<list_processes>(&e)) return last = l->number, "list";
     if (auto* t = std::get_if<tell>(&e)) {
       if (auto* call = details_in(t->item)) last_details = *call;
+      last_served_until = t->served_until;
       return test::words(t->item);
     }
     auto& l = std::get<lone_stop_ended>(e);

@@ -391,6 +391,20 @@ TEST_CASE("monitors recur one interval after the last one ended") {
   CHECK(b.core.next_deadline() == b.now + 10s);
 }
 
+TEST_CASE("a slow monitor that passes proves the service only at its begin") {
+  bench b;
+  b.runs();
+  b.after(10s);
+  b.turn(urgency::monitor);
+  const auto began = b.now;
+  b.now += 15s;
+  b.ends(exit_of(0));
+  b.after(10s);
+  b.turn(urgency::monitor);
+  CHECK(b.ends(exit_of(7)) == "monitored failed 7: not running; turn back");
+  CHECK(b.last_served_until == began);
+}
+
 TEST_CASE("a monitor's answer is told when it changes, also without an act; our own word starts nothing anew") {
   bench b;
   b.runs();

@@ -93,7 +93,7 @@ void lifecycle::judge(const calling& c, const monitor_job& j, const agents::outc
   auto v = of_monitor(how, c.call.agent, c.call.call.timeout, checks_.role());
   if (c.health && v.good) ready_invocations_ = invocations_;
   is_ailing_ = !v.good;
-  note_alive(now);
+  note_alive(since_); // the service may have hung during the call
   if (is_warming_after_restart(c, v)) {
     out.push_back(tell{command::checked{what_.resource, what_.ordinal, {}, command::check_after::unit_restart,
                                         command::check_result::pending, 0, v.note},
