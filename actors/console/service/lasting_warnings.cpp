@@ -2,6 +2,7 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/outages/accounts.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/cluster/reports/node_findings.hpp"
 #include "actors/console/findings/finders.hpp"
 #include "actors/console/findings/status.hpp"
@@ -60,6 +61,13 @@ static bool awaits_reboot(const cluster::state& s, stamp now) {
   });
 }
 
+// Alerts have the failed monitor, and get the result of each action of the restart.
+static bool is_being_restarted(const cluster::state& s, const finding& f) {
+  const auto is_busy = [](const auto&, const cluster::holder& h) { return h.open || cluster::check_wait_of(h); };
+  return f.kind == finding_kind::resource_failed &&
+         (cluster::any_holder_of(s, f.resource, is_busy) || s.find(cluster::notices_key{f.resource}) != nullptr);
+}
+
 // Nothing new is raised for what alerts know already, and nothing is cleared while its resource is down.
 static void leave_to_outages(const cluster::state& s, stamp now, found_warnings& found) {
   const bool reboots = awaits_reboot(s, now);
@@ -68,8 +76,8 @@ static void leave_to_outages(const cluster::state& s, stamp now, found_warnings&
   std::erase_if(found.current, [&](const finding& f) {
     const auto identity = to_published(f);
     const auto is_same = [&](const auto& sent) { return sent.identity() == identity.identity(); };
-    const bool waits =
-        (reboots && urgency_of(f) == urgency::warning) || (any_down && f.kind == finding_kind::failover_not_assured);
+    const bool waits = (reboots && urgency_of(f) == urgency::warning) || is_being_restarted(s, f) ||
+                       (any_down && f.kind == finding_kind::failover_not_assured);
     return repeats_outage(s, f) || (waits && std::ranges::none_of(found.published, is_same));
   });
   for (const auto& sent : found.published)

@@ -71,6 +71,24 @@ TEST_CASE("lasting warnings: neither an outage nor the reboot after a fencing is
   CHECK(std::ranges::count(later, finding_kind::node_fenced, &console::finding::kind) == 1);
 }
 
+TEST_CASE("lasting warnings: a failed instance is no new problem while it is being restarted") {
+  auto log = with_running_resources(true);
+  const resource_name redis{"redis"};
+  const auto failures = [&] {
+    return std::ranges::count(console::find_warnings(log.s, log.s.now()).current, finding_kind::resource_failed,
+                              &console::finding::kind);
+  };
+  const auto primary = config::role::promoted, replica = config::role::started;
+  log.say(command::assigned{{{redis, {{node_name{"n1"}, 0, primary}, {node_name{"n2"}, 0, replica}}}}});
+  for (const auto* name : {"n1", "n2"}) log.run("redis", name);
+  log.act(config::action::promote, "redis", "n1");
+  log.done("redis", "n1");
+  log.report("n2", {command::monitored{redis, 0, false, 7, "gone"}});
+  CHECK(failures() == 1);
+  REQUIRE(log.stop("redis", "n2") == refusal::none);
+  CHECK(failures() == 0);
+}
+
 TEST_CASE("lasting warnings: nothing is searched without an alert") {
   const auto log = with_lost_node(false);
   CHECK(console::find_warnings(log.s, log.s.now()).current.empty());
