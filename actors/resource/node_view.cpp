@@ -342,7 +342,8 @@ standing node_view::here() const {
 }
 
 bool node_view::session_is_lost() const {
-  return here() == standing::cast_out || (boot_is_dead() && session_.value != 0 && member_->session == session_);
+  const auto now = here();
+  return now == standing::cast_out || (now == standing::dead && session_.value != 0 && member_->session == session_);
 }
 
 const cluster::holder* node_view::held(const instance& what) const {

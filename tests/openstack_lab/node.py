@@ -38,7 +38,8 @@ class Node(DebianMachine):
 
     def script(self, text: str) -> str:
         done = self.run(f"set -e\n{text}")
-        assert done.returncode == 0, f"a script failed on {self.name}:\n{done.stdout[-2000:]}{done.stderr[-4000:]}"
+        assert done.returncode == 0, (f"a script failed on {self.name}:\n{done.stdout[-2000:]}{done.stderr[-4000:]}"
+                                      f"{self.run('journalctl --lines 40').stdout}")
         return done.stdout
 
     def troupe(self, command: str) -> Any:
