@@ -44,7 +44,8 @@ def prepare(root: pathlib.Path, packages: Sequence[str], release: str = "") -> N
         for name in ("/etc/hosts", "/etc/resolv.conf"):  # a lab may have replaced them since the last installation
             if pathlib.Path(name).exists():
                 write(root, name, pathlib.Path(name).read_text())
-        chroot(root, "apt-get update -q\napt-get install -qy --no-install-recommends "
+        # An earlier installation may have been interrupted.
+        chroot(root, "dpkg --configure -a\napt-get update -q\napt-get install -qy --no-install-recommends "
                      f"-o Dpkg::Options::=--force-unsafe-io {' '.join(missing)}\napt-get clean", network=True)
         record.write_text("\n".join(installed + missing))
 
