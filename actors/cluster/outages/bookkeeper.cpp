@@ -173,10 +173,16 @@ void bookkeeper::enter(outages::availability& a, const onset& first, const outag
   add(a, past);
 }
 
+void follow_open_term(outages::availability& a) {
+  if (!has_open_term(a.terms, a.node))
+    a.node = std::ranges::find(a.terms, outages::term::open, &outages::term::until)->node;
+}
+
 void bookkeeper::leave(outages::availability& a, service_state next) {
   settle(a);
   auto& o = book_.edit(a.outage);
   a.is = next;
+  if (next == service_state::serving) follow_open_term(a);
   const auto listed = std::ranges::find(o.resources, a.resource, &outages::affected_resource::resource);
   if (listed != o.resources.end()) {
     listed->is = next;

@@ -7,6 +7,9 @@
 
 namespace troupe::cluster::outage_rules {
 
+// Sets the node of a resource that serves, if its earlier node no longer does.
+void follow_open_term(outages::availability& a);
+
 // Lasts for one command. The caller stores each availability that it has passed.
 class bookkeeper {
 public:

@@ -122,8 +122,7 @@ private:
     follow_setbacks(a, holders);
     if (a.is == service_state::down && a.outage != outage_before) follow_steps(a, holders, false);
     if (a.is == service_state::unwanted) a.terms.clear();
-    if (a.is == service_state::serving && !has_open_term(a.terms, a.node))
-      a.node = std::ranges::find(a.terms, term::open, &term::until)->node;
+    if (a.is == service_state::serving) follow_open_term(a);
     trim_terms(a.terms);
     if (before != std::pair{a.subject, a.is == service_state::unwanted}) {
       keeper_.logs().check(before.first);

@@ -157,6 +157,15 @@ TEST_CASE("a holder that was not heard since the voter's restart may have been d
   CHECK_FALSE(c.outages().back().is_planned());
 }
 
+TEST_CASE("the record names the stand-in that has ended the outage") {
+  pair_script c;
+  c.run("vip", "n2");
+  c.clock += 2h;
+  c.reboot_voter(1h);
+  REQUIRE(c.serves("n1", n1, {after_gaps({{3s, 0s, gap_cause::unknown}})}) == refusal::none);
+  CHECK(c.outages().back().resources.at(0).to == n1);
+}
+
 TEST_CASE("the voter's observation of a lost peer ends with the voter's daemon") {
   pair_script c;
   c.run("vip", "n2");
