@@ -1,5 +1,6 @@
 #include "actors/console/service/lasting_warnings.hpp"
 
+#include "actors/cluster/failures/crash_loops.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/outages/accounts.hpp"
 #include "actors/cluster/readiness.hpp"
@@ -14,6 +15,8 @@
 #include <algorithm>
 
 namespace troupe::console {
+
+static constexpr std::chrono::minutes ordinary_restart{2};
 
 // The kinds that reach alerts through the node that has observed them.
 static std::set<finding_kind> kinds_sent_by_nodes(const cluster::state& s) {
@@ -61,11 +64,13 @@ static bool awaits_reboot(const cluster::state& s, stamp now) {
   });
 }
 
-// Alerts have the failed monitor, and get the result of each action of the restart.
-static bool is_being_restarted(const cluster::state& s, const finding& f) {
+// Alerts have the failed monitor, and get the result of the restart. A crash loop or a long restart is news.
+static bool is_being_restarted(const cluster::state& s, stamp now, const finding& f) {
+  const auto* failed = s.find(cluster::failure_key{f.resource, f.node});
+  if (f.kind != finding_kind::resource_failed || failed == nullptr) return false;
+  if (failed->value.count >= cluster::crashes_per_node || now >= failed->value.last + ordinary_restart) return false;
   const auto is_busy = [](const auto&, const cluster::holder& h) { return h.open || cluster::check_wait_of(h); };
-  return f.kind == finding_kind::resource_failed &&
-         (cluster::any_holder_of(s, f.resource, is_busy) || s.find(cluster::notices_key{f.resource}) != nullptr);
+  return cluster::any_holder_of(s, f.resource, is_busy) || s.find(cluster::notices_key{f.resource}) != nullptr;
 }
 
 // Nothing new is raised for what alerts know already, and nothing is cleared while its resource is down.
@@ -76,7 +81,7 @@ static void leave_to_outages(const cluster::state& s, stamp now, found_warnings&
   std::erase_if(found.current, [&](const finding& f) {
     const auto identity = to_published(f);
     const auto is_same = [&](const auto& sent) { return sent.identity() == identity.identity(); };
-    const bool waits = (reboots && urgency_of(f) == urgency::warning) || is_being_restarted(s, f) ||
+    const bool waits = (reboots && urgency_of(f) == urgency::warning) || is_being_restarted(s, now, f) ||
                        (any_down && f.kind == finding_kind::failover_not_assured);
     return repeats_outage(s, f) || (waits && std::ranges::none_of(found.published, is_same));
   });

@@ -87,6 +87,19 @@ TEST_CASE("lasting warnings: a failed instance is no new problem while it is bei
   CHECK(failures() == 1);
   REQUIRE(log.stop("redis", "n2") == refusal::none);
   CHECK(failures() == 0);
+  SUBCASE("the restart takes too long") {
+    log.clock += std::chrono::minutes{2};
+    log.say(command::tick{});
+  }
+  SUBCASE("it is a crash loop") {
+    for (int i = 0; i < 2; ++i) {
+      log.done("redis", "n2");
+      log.run("redis", "n2");
+      log.report("n2", {command::monitored{redis, 0, false, 7, "gone"}});
+      REQUIRE(log.stop("redis", "n2") == refusal::none);
+    }
+  }
+  CHECK(failures() == 1);
 }
 
 TEST_CASE("lasting warnings: nothing is searched without an alert") {
