@@ -54,11 +54,16 @@ TEST_CASE("of two voters the first gives up its vote, and the other one stays") 
   CHECK(c.refusal_of(leave{n3}).empty());
 }
 
-TEST_CASE("a voter is not spared if a non-voter with resources reaches no other one") {
+TEST_CASE("a voter is not spared if a non-voter reaches no other one") {
   stage c;
-  c.settle();
+  SUBCASE("it runs resources") {
+    c.settle();
+    REQUIRE(cluster::holds_anything(c.s, n3));
+  }
+  SUBCASE("it is idle") {
+    REQUIRE_FALSE(cluster::holds_anything(c.s, n3));
+  }
   c.say(command::voters_elected{{{n1, journal_id{1}}, {n2, journal_id{2}}}});
-  REQUIRE(cluster::holds_anything(c.s, n3));
   c.faults.cut_links = {{n3, n2}};
   CHECK(c.refusal_of(leave{n1}) == cause_kind::needed_as_relay);
   CHECK(c.refusal_of(leave{n2}).empty());

@@ -81,6 +81,14 @@ void note_contacts(inquiry& q, const consensus::contact_list& contacts, instant 
   }
 }
 
+// A non-voter reports its relay at once, and its other broken links only later. So only the relay is known to work.
+void note_relay(inquiry& q, const console::finding& link) {
+  const auto& voters = q.state->constitution().voters;
+  if (link.nodes.empty() || std::ranges::contains(voters, link.node, &voter::node)) return;
+  for (const auto& v : voters)
+    if (!std::ranges::contains(link.nodes, v.node)) q.seen.faults.cut_links.emplace(link.node, v.node);
+}
+
 void note_replica(inquiry& q, const consensus::replica_status& replica) {
   auto& faults = q.seen.faults;
   q.has_leader = !replica.leader.empty();
@@ -91,6 +99,7 @@ void note_replica(inquiry& q, const consensus::replica_status& replica) {
       using kind = console::finding_kind;
       if (f.kind == kind::link_down || f.kind == kind::peer_unreachable)
         faults.cut_links.emplace(node.name, node_name{f.name});
+      if (f.kind == kind::link_down) note_relay(q, f);
       // An election that needs this voter may not complete.
       if (f.kind == kind::disk_slow && std::ranges::contains(q.state->constitution().voters, node.name, &voter::node))
         faults.stalled.insert(node.name);

@@ -58,13 +58,13 @@ std::optional<cause> broken_link(const std::vector<node_name>& voters, const nod
   return found;
 }
 
-// A node with resources that reaches none of these voters would be lost.
+// A node that reaches none of these voters would be lost, and fenced.
 std::optional<cause> stranded_node(const state& s, const std::vector<node_name>& voters, const node_name& going,
                                    const node_faults& faults) {
   for (const auto& [a, b] : faults.cut_links)
     for (const auto& node : {a, b}) {
       const auto is_cut = [&](const node_name& voter) { return faults.is_cut(node, voter); };
-      if (node != going && acting_session(s, node) && holds_anything(s, node) && std::ranges::all_of(voters, is_cut))
+      if (node != going && acting_session(s, node) && std::ranges::all_of(voters, is_cut))
         return cause{.kind = name_of(cause_kind::needed_as_relay), .nodes = {voters.front(), node}};
     }
   return std::nullopt;
