@@ -125,7 +125,9 @@ def add_and_test_fencing(machines, strip):
     type_at(machines["n1"], BLOCKS.pop(0))
     fence, await_return = BLOCKS.pop(0).splitlines()
     type_at(machines["n1"], fence)
-    wait("its BMC has switched n2 off and on", lambda: [act[1:] for act in strip.acts] == [("off", "n2"), ("on", "n2")])
+    wait("its BMC has switched n2 on", lambda: ("on", "n2") in [act[1:] for act in strip.acts])
+    # ipmitool repeats a command if the BMC answers late.
+    assert list(dict.fromkeys(act[1:] for act in strip.acts)) == [("off", "n2"), ("on", "n2")], strip.acts
     strip.acts.clear()
     machines["n2"].power_on()
     type_at(machines["n1"], await_return)
@@ -219,10 +221,10 @@ def upgrade_and_remove(machines):
     told = type_at(server, "apt install --reinstall ./troupe_*.deb ./troupe-server_*.deb")
     assert server.run(processes).stdout.split() == before, "an upgrade stops nothing"
     assert server.run("systemctl is-active troupe-web troupe-metrics").stdout.split() == ["active", "active"]
-    on, restart, off = re.findall(r"^ {4}(\S.*?)(?: {3}.*)?$", told.replace("NODE", server.name), re.MULTILINE)
-    type_at(server, f"{on}\n{restart}")
-    wait("it has joined", lambda: json.loads(server.run("troupe status --json").stdout).get("session"))
-    type_at(server, off)
+    steps = re.findall(r"^ {4}(\S.*?)(?: {3}.*)?$", told.replace("NODE", server.name), re.MULTILINE)
+    assert "systemctl restart trouped" in steps, told
+    for step in steps:
+        type_at(server, step)
     wait("nothing is pending", lambda: server.run("troupe status").returncode == 0)
     web, daemon = server.run(processes).stdout.split()
     assert (web, daemon != before[1]) == (before[0], True), "a new daemon is below the same web server"
