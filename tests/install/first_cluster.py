@@ -126,8 +126,7 @@ def add_and_test_fencing(machines, strip):
     fence, await_return = BLOCKS.pop(0).splitlines()
     type_at(machines["n1"], fence)
     wait("its BMC has switched n2 on", lambda: ("on", "n2") in [act[1:] for act in strip.acts])
-    # ipmitool repeats a command if the BMC answers late.
-    assert list(dict.fromkeys(act[1:] for act in strip.acts)) == [("off", "n2"), ("on", "n2")], strip.acts
+    assert [act[1:] for act in strip.acts] == [("off", "n2"), ("on", "n2")], strip.acts
     strip.acts.clear()
     machines["n2"].power_on()
     type_at(machines["n1"], await_return)
