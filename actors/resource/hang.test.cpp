@@ -124,4 +124,39 @@ TEST_CASE("what has begun to hang since its last monitor is found before a notic
   }
 }
 
+TEST_CASE("the exit of a hung service is no sign that it served until then") {
+  primary b(bearing(0));
+  b.monitor_ends(exit_of(8));
+  auto last_sign = b.now;
+  b.now += 2s;
+  b.round(20, command::notice_stage::after, action::start);
+  REQUIRE(b.turn(urgency::notice) == "run pulse-7.1.2 monitor");
+  const auto began = b.now;
+  b.now += 40s;
+  SUBCASE("it is killed because the monitor before a notification has timed out") {
+    b.ends(timed_out());
+    REQUIRE(b.turn(urgency::notice) == "kill db");
+    b.process_ends(agents::generation::original);
+    b.ends(exit_of(0));
+  }
+  SUBCASE("it exits after that monitor has failed") {
+    b.ends(exit_of(1));
+    b.process_ends(agents::generation::original);
+  }
+  SUBCASE("it exits while a call waits for it") {
+    b.process_ends(agents::generation::original);
+    b.ends(exit_of(7));
+    last_sign = began;
+  }
+  SUBCASE("that monitor passes, and counts like any other") {
+    b.ends(exit_of(8));
+    last_sign = began;
+  }
+  REQUIRE(b.turn(urgency::notice) == "run notice-7.1.3 notify");
+  b.ends(exit_of(0));
+  REQUIRE(b.turn(urgency::monitor) == "run monitor-7.1.4 monitor");
+  REQUIRE(b.ends(exit_of(7)).starts_with("monitored failed 7"));
+  CHECK(b.last_served_until == last_sign);
+}
+
 } // namespace troupe::resource_hang_test

@@ -58,12 +58,12 @@ void lifecycle::stop_alone(blueprint how, instant now, effects& out, bool if_fou
   proceed(now, out);
 }
 
-// Monitors begin anew when what they watch is another thing than before; that our own report has changed its health is
-// no such thing.
 void lifecycle::note_alive(instant now) {
   if (!is_ailing_) served_until_ = now;
 }
 
+// Monitors begin anew when what they watch is another thing than before; that our own report has changed its health is
+// no such thing.
 void lifecycle::watch_again(instant now) {
   if (!wanted_.watch) return listens_ = {}, checks_.end();
   bool as_before = checks_.running() && checks_.definition() == wanted_.how->definition.get() &&
@@ -185,7 +185,9 @@ void lifecycle::process_ended(std::uint64_t number, agents::generation of, insta
   bool awaited = number == last_heard_ && listens_.to != checks::ends::none;
   if (!awaited && !(listens_.begun && of == agents::generation::original)) return;
   if (awaited) listens_.to = checks::ends::none;
-  if (of == agents::generation::original && !listens_.ended && !checks_.suspects_crash()) note_alive(now);
+  // A call that is still in progress may have waited for a service that hung.
+  if (of == agents::generation::original && !listens_.ended && !checks_.suspects_crash())
+    note_alive(std::holds_alternative<calling>(state_) ? since_ : now);
   listens_.ended = std::max(listens_.ended.value_or(of), of);
   proceed(now, out);
 }

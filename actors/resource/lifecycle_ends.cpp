@@ -135,6 +135,8 @@ void lifecycle::judge(const calling& c, const position_job&, const agents::outco
 
 // A unit of systemd is not killed.
 void lifecycle::judge(const calling& c, const pulse_job&, const agents::outcome& how, instant now, effects&) {
+  is_ailing_ = !of_monitor(how, c.call.agent, c.call.call.timeout, checks_.role()).good;
+  note_alive(since_);
   if (is_late(how) && !c.call.unit)
     hangs_ = pulse_.missed();
   else
