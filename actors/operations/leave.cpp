@@ -82,8 +82,10 @@ decision begin(const context& c, const leave& what, const leave_progress& p, std
 }
 
 decision finish_drain(const context& c, const leave& what, const leave_progress& p) {
-  if (auto by = assess_drain(c, what.node, p.drain, accepts)) return held_up(*by);
+  const auto by = assess_drain(c, what.node, p.drain, accepts);
   auto votes = check_votes(c, what);
+  // The votes come before stability. A successor that answers only at times would restart the limits of both waits.
+  if (by && (by->is_final || by->why.kind != cause_kind::stabilizing || !votes.obstacle)) return held_up(*by);
   if (!votes.obstacle) return stop_daemon(c, what, p, std::move(votes.relies_on));
   if (waited_for(c, votes.obstacle->kind) < vote_patience) return waiting(*votes.obstacle);
   return ending_with({ending::failed, *votes.obstacle, true});

@@ -89,6 +89,20 @@ TEST_CASE("stability: a successor that does not stay up ends the operation") {
   CHECK_FALSE(c.in_standby(n3));
 }
 
+TEST_CASE("stability: a successor that answers only at times does not prolong the wait for a vote") {
+  checked c;
+  const auto id = c.drained_by(leave{n3});
+  c.faults.stalled = {n2};
+  for (int round = 0; round < 4 && !c.operation(id).result; ++round) {
+    c.checks->clear();
+    if (round % 2 == 0) c.answer(id, check_result::passed);
+    c.advance(id);
+    c.clock += 30s;
+  }
+  CHECK(c.operation(id).result.value().how == ending::failed);
+  CHECK_FALSE(c.in_standby(n3));
+}
+
 TEST_CASE("stability: an empty node waits for a resource only if it is its last fallback") {
   for (const bool is_last : {false, true}) {
     checked c;
