@@ -10,10 +10,13 @@ TOLERANCE = 3.0
 GAP = downtime.Gap(downtime.NODE_LOST, downtime.Span(1000, 1010))
 
 
+def date(seconds):
+    return datetime.datetime.fromtimestamp(seconds, datetime.timezone.utc).strftime("%Y-%m-%d %H:%M:%S.000Z")
+
+
 def record(began=1000, ended=1010, **fields):
-    date = datetime.datetime.fromtimestamp(ended, datetime.timezone.utc).strftime("%Y-%m-%d %H:%M:%S.000Z")
-    return {"id": 1, "cause": "node-lost", "planned": False, "ended": date, "downtime_ms": (ended - began) * 1000,
-            "uncertain": None, "relapses": 0, "text": "", **fields}
+    return {"id": 1, "cause": "node-lost", "planned": False, "ended": date(ended),
+            "downtime_ms": (ended - began) * 1000, "uncertain": None, "relapses": 0, "text": "", **fields}
 
 
 @pytest.mark.parametrize("records, problem", [
@@ -38,6 +41,15 @@ def test_record_is_compared_with_the_gap(records, problem):
 @pytest.mark.parametrize("began, own_timeout, is_accepted", [(1000, 15, True), (1000, 8, False), (995, 15, False)])
 def test_only_the_timeout_of_the_service_explains_a_longer_gap(began, own_timeout, is_accepted):
     _, problems = downtime.judge([GAP], [], [record(began=began, ended=1002)], TOLERANCE, own_timeout)
+    assert (problems == []) == is_accepted
+
+
+@pytest.mark.parametrize("began, latest, monitor_time, is_accepted", [
+    (990, 1009, 4, True), (990, 1009, 0, False), (988, 1009, 4, False), (990, 995, 4, False), (1005, 1009, 4, False),
+])
+def test_a_slow_monitor_explains_only_an_early_range_that_contains_the_fault(began, latest, monitor_time, is_accepted):
+    found = record(began=began, cause="resource-failed", latest_begin=date(latest))
+    _, problems = downtime.judge([GAP._replace(causes=downtime.FAILURE)], [], [found], TOLERANCE, 0, monitor_time)
     assert (problems == []) == is_accepted
 
 

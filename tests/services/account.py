@@ -71,7 +71,8 @@ class Witness:
         service, gaps, records = self.t.service, self.gaps(), self.records()
         served = [o for o in records if [r["name"] for r in o["resources"]] != [service.guard]]
         tolerance = monitor_interval(service, self.t.c.up()[0]) + 1
-        comparisons, problems = downtime.judge(gaps, self.records_before, served, tolerance, service.own_timeout)
+        comparisons, problems = downtime.judge(gaps, self.records_before, served, tolerance, service.own_timeout,
+                                               service.monitor_time)
         notes = [c.explained for c in comparisons if c.explained]
         messages, unended, lasting = self.await_ends(records)
         problems += alert_rules.misreported_outages(messages, records) + alert_rules.out_of_order(messages)

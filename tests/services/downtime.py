@@ -12,6 +12,7 @@ STANDBY = ("standby",)
 CRASH_LOOP = 120.0  # seconds within which a further failure continues an outage
 LAST_WRITE = 10.0   # seconds by which an estimated begin may be early
 ESTIMATED = "the begin is estimated from the last write to the data directory"
+SLOW_MONITOR = "the range begins with the last good monitor, and each monitor takes seconds"
 OWN_TIMEOUT = "the service waits for its own timeout, while its monitors pass"
 
 
@@ -40,8 +41,18 @@ def seconds_of(date: str) -> float:
     return datetime.datetime.fromisoformat(date).timestamp()
 
 
-def compare(gap: Span, recorded: Span, tolerance: float, estimated: bool, own_timeout: float) -> Comparison:
-    """An estimated begin may be early, but not late. The client's gap may end late, within the service's timeout."""
+def early_begin(o: Record, gap: Span, monitor_time: float) -> tuple[float, str]:
+    """Seconds by which the begin may be early beyond the tolerance, and why."""
+    if o["uncertain"] == "estimated-begin":
+        return LAST_WRITE, ESTIMATED
+    # The fault may hit at the end of the next monitor. The range must still contain it.
+    if monitor_time and o["cause"] in FAILURE and seconds_of(o["latest_begin"]) >= gap.began:
+        return 2 * monitor_time, SLOW_MONITOR
+    return 0, ""
+
+
+def compare(gap: Span, recorded: Span, tolerance: float, early: tuple[float, str], own_timeout: float) -> Comparison:
+    """The begin may be early, but not late. The client's gap may end late, within the service's timeout."""
     result = Comparison(gap.seconds(), recorded.seconds())
     if max(gap.seconds(), recorded.seconds()) <= tolerance:
         return result  # so short a gap may be another pause of the service than the recorded one
@@ -51,15 +62,15 @@ def compare(gap: Span, recorded: Span, tolerance: float, estimated: bool, own_ti
         excess = recorded.seconds() - gap.seconds()
         if abs(excess) <= tolerance:
             return result
-        if estimated and 0 < excess <= LAST_WRITE + tolerance:
-            return result._replace(explained=ESTIMATED)
+        if 0 < excess <= early[0] + tolerance:
+            return result._replace(explained=early[1])
     return result._replace(problem=f"the record begins {recorded.began - gap.began:+.1f} s and ends "
                                    f"{recorded.ended - gap.ended:+.1f} s from the client's gap; "
                                    f"the tolerance is {tolerance:.1f} s")
 
 
 def judge(gaps: list[Gap], before: list[Record], after: list[Record],
-          tolerance: float, own_timeout: float = 0) -> tuple[list[Comparison], list[str]]:
+          tolerance: float, own_timeout: float = 0, monitor_time: float = 0) -> tuple[list[Comparison], list[str]]:
     """One comparison for each gap, and the problems."""
     old = {o["id"]: o for o in before}
     changed = [o for o in after if o["id"] not in old or o["downtime_ms"] != old[o["id"]]["downtime_ms"]]
@@ -77,7 +88,7 @@ def judge(gaps: list[Gap], before: list[Record], after: list[Record],
             problems.append(f"outage {o['id']} has the cause {o['cause']}, and planned is {o['planned']}")
         if earlier and (gap.causes != FAILURE or recorded.began - seconds_of(earlier["ended"]) > CRASH_LOOP):
             problems.append(f"outage {o['id']} is continued, but this is no crash loop")
-        comparisons.append(compare(gap.span, recorded, tolerance, o["uncertain"] == "estimated-begin", own_timeout))
+        comparisons.append(compare(gap.span, recorded, tolerance, early_begin(o, gap.span, monitor_time), own_timeout))
         if comparisons[-1].problem:
             problems.append(f"outage {o['id']}: {comparisons[-1].problem}")
     return comparisons, problems

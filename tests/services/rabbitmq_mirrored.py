@@ -8,6 +8,7 @@ WIPED = "the agent begins with empty queues"
 
 class RabbitmqMirrored(Rabbit):
     page = "rabbitmq-cluster"
+    monitor_time = 4.0  # it runs rabbitmqctl three times
     queue = {"destination": "/queue/written"}
     left_out = {**Rabbit.left_out, **dict.fromkeys(("outage", "behind", "deposed", "missing", "rested"), WIPED),
                 "lagging": "a mirror lags only in a partition, in which this recipe can lose messages"}

@@ -27,6 +27,7 @@ class Service(abc.ABC):
     start_error = "failed to start"    # what its agent says in the fault `broken`
     guard = ""                         # a resource that serves no client; an outage of it alone has no gap to compare
     own_timeout = 0.0                  # seconds for which its members may take no write after they lose a peer
+    monitor_time = 0.0                 # seconds that a good monitor takes, if that is more than one
     replication_port = 0               # of the primary, to which its replicas connect; 0: they do not
     kills_waiting_commits = False      # a demotion kills the server while a commit waits for a replica that has left
     manager: Manager                   # once its machines are there
