@@ -60,6 +60,17 @@ std::optional<node_name> missing_vote(const cluster::state& s, const command::fe
   return std::nullopt;
 }
 
+// For a lost voter that is known to be alive: an offline voter without which quorum holds only by the target's vote.
+static std::optional<node_name> vote_replaced_by(const state& s, const node_name& target) {
+  const auto& voters = s.constitution().voters;
+  if (!std::ranges::contains(voters, target, &voter::node) ||
+      2 * other_online_voters(s, target).size() >= voters.size())
+    return std::nullopt;
+  for (const auto& each : voters)
+    if (each.node != target && !acting_session(s, each.node)) return each.node;
+  return std::nullopt;
+}
+
 static bool awaits_proof(const state& s, const node_name& node) {
   const auto* row = s.find(attempt_key{node});
   return (row != nullptr && row->value.ended == attempt::end::open) || needs_proof(s, node);
@@ -187,12 +198,15 @@ bool fence_plan::waits_for_quorum(const view& v, pace& p, const command::fence_a
   std::vector<node_name> silent;
   for (const auto& each : v.s.constitution().voters)
     if (is_silent(v, each.node)) silent.push_back(each.node);
-  auto missing = missing_vote(v.s, wanted, silent);
+  const bool is_back = v.lost && (v.target == v.self || (responding_ && !is_silent(v, v.target)));
+  auto missing = is_back ? vote_replaced_by(v.s, v.target) : missing_vote(v.s, wanted, silent);
   if (!missing) {
     p.vote_missing_since.reset();
     return false;
   }
-  bool urgent = v.order != nullptr || needs_proof(v.s, v.target); // a power cycle never risks quorum
+  // A power cycle never risks quorum, and only an operator ends it for good.
+  const bool ends_quorum = is_back && stays_off_when_fenced(v.s, v.target);
+  const bool urgent = v.order != nullptr || (needs_proof(v.s, v.target) && !ends_quorum);
   if (urgent) {
     if (!p.vote_missing_since) p.vote_missing_since = now;
     auto until = *p.vote_missing_since + v.s.config().value.boot_grace;

@@ -142,6 +142,23 @@ TEST_CASE("serial fencing: a voter is lost while an interrupted call may still p
   CHECK(c.look() == "n2 by n3 level 1; ");
 }
 
+TEST_CASE("serial fencing: a lost voter that answers again is not fenced while quorum needs it") {
+  for (const bool reboot : {true, false}) {
+    three_busy c(reboot);
+    c.s.lose("n1");
+    c.s.lose("n2");
+    c.plan.responding({node_name{"n1"}});
+    CHECK(c.look_and_commit() == "n2 by n3 level 1; ");
+    c.s.prove("n2", "n3");
+    CHECK(c.look().empty());
+    c.tick_after(config::default_boot_grace);
+    CHECK(c.look() == (reboot ? "n1 by n3 level 1; " : ""));
+    c.boot("n2", 2);
+    c.pass(2s);
+    CHECK(c.look().starts_with("n1 by "));
+  }
+}
+
 TEST_CASE("serial fencing: a suspected voter is waited for like a lost one") {
   three_busy c;
   c.fail_stop("n1");
