@@ -132,7 +132,9 @@ bool shutdown_needs_election(const cluster::state& s, const node_name& node) {
   const departures leaving(s, node);
   auto seated = seated_voters(s, candidates, leaving);
   auto next = leaving.remove_from(seated);
-  return next != seated && next != present && leaving.leave_a_leader(next) && is_usable(s.config().value, next);
+  // A newcomer's vote helps only once it is elected.
+  const bool costs_quorum = next != seated || leaving.end_quorum();
+  return costs_quorum && next != present && leaving.leave_a_leader(next) && is_usable(s.config().value, next);
 }
 
 // How many of them may be lost before they are no majority; below 0: they are none.
