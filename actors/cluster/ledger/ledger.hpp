@@ -97,6 +97,7 @@ struct ledger_state {
   struct {
     bool is_busy = true; // it is being read or written
     std::optional<stamp> saved{};
+    instant retry_at = instant::max();
     bool has_sent = false; // this daemon has told the leader of the gap
   } mark;                  // of the gap
 

@@ -1,5 +1,5 @@
 // What the ledger tells the log about this node's times without quorum, and the file that keeps their begin across a
-// restart (contact_gap.hpp). A disk error costs only the accuracy of an outage record, so nothing is retried.
+// restart (contact_gap.hpp). A failed write of that file is retried until the gap is over.
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger/ledger_parts.hpp"
@@ -11,6 +11,7 @@ namespace troupe::cluster::ledger_parts {
 
 static constexpr const char* mark_file = "no-quorum-since"; // milliseconds since 1970, in 8 bytes
 static constexpr std::chrono::seconds recent_for{1};        // the precision of the dates in the log
+static constexpr std::chrono::seconds mark_retry_pause{1};
 
 // A node that does not stand for election keeps its leader without quorum, even through that leader's reboot.
 void follow_quorum(ledger_actor* self, const consensus::quorum_change& change) {
@@ -29,6 +30,8 @@ void read_mark(ledger_actor* self) {
 void on_mark(ledger_actor* self, const mark_answered& answer) {
   auto& state = self->state;
   state.mark.is_busy = false;
+  if (!answer.is_read && state.mark.saved && !std::holds_alternative<env::disk_answer>(answer.outcome))
+    state.mark.retry_at = env::now_of(self) + mark_retry_pause;
   const auto* read = answer.is_read ? std::get_if<env::disk_answer>(&answer.outcome) : nullptr;
   if (read == nullptr || !read->found.at(0)) return;
   const auto& bytes = read->results.at(0);
@@ -41,7 +44,8 @@ std::optional<instant> keep_mark(ledger_actor* self) {
   auto& state = self->state;
   const auto now = env::now_of(self);
   const auto grace = state.content.config().value.tolerate;
-  if (const auto wanted = state.gap.mark(now, grace); !state.mark.is_busy && wanted != state.mark.saved) {
+  const auto wanted = state.gap.mark(now, grace);
+  if (!state.mark.is_busy && (wanted != state.mark.saved || now >= state.mark.retry_at)) {
     env::disk_request request{env::remove_file{mark_file}, env::sync_folder{}};
     if (wanted) {
       byte_buffer bytes;
@@ -50,10 +54,12 @@ std::optional<instant> keep_mark(ledger_actor* self) {
     }
     state.mark.is_busy = true;
     state.mark.saved = wanted;
+    state.mark.retry_at = instant::max();
     state.env->disk.submit(std::move(request), env::reply_as<mark_answered>(self, false));
   }
-  const auto next = state.gap.mark_changes_at(grace);
-  return next > now ? std::optional(next) : std::nullopt;
+  const auto change = state.gap.mark_changes_at(grace);
+  const auto next = std::min(change > now ? change : instant::max(), state.mark.retry_at);
+  return next != instant::max() ? std::optional(next) : std::nullopt;
 }
 
 // A node that is catching up also finds earlier gaps, and its leader may have lost quorum since. No leader logs a gap
