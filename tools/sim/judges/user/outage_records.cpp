@@ -191,7 +191,8 @@ private:
   [[nodiscard]] bool awaits_report(const service& s) const {
     return std::ranges::any_of(world_.log().all<cluster::holder_key>(), [&](const auto& h) {
       const auto& node = h.first.node;
-      const bool is_stopping = h.second.value.open && !reaches_log(node); // the node has not heard of the action
+      const auto& open = h.second.value.open; // the node may not have heard of the action
+      const bool is_stopping = open && (open->action == config::action::stop || !reaches_log(node));
       return h.first.resource.text == s.resource && (is_confirmed(h.second.value, s) || is_stopping) &&
              (world_.log().template is<cluster::joined>(node) || world_.log().template is<cluster::detached>(node)) &&
              (world_.find(s.resource, node) == nullptr || !reaches_log(node));
@@ -249,6 +250,8 @@ private:
   [[nodiscard]] bool reaches_log(const node_name& node) const {
     const auto from = reports_from_.find(node);
     if (rejoining_.contains(node) || (from != reports_from_.end() && from->second > world_.now())) return false;
+    // Quorum may have ended again before the node could report.
+    if (from != reports_from_.end() && last_command_at_ < from->second && !world_.quorum().contains(node)) return false;
     const auto resumed = resumed_at_.find(node);
     return resumed == resumed_at_.end() || last_command_at_ >= resumed->second + 1s || world_.quorum().contains(node);
   }
