@@ -6,7 +6,7 @@ import os
 
 import pytest
 
-from comparison.accepted import NOPREEMPT_AFTER_QUORUM, RULES
+from comparison.accepted import FIRST_TO_JOIN, NOPREEMPT_AFTER_QUORUM, RULES
 from comparison.configuration import configuration
 from comparison.generator import draw
 from comparison.products import run_keepalived, run_troupe
@@ -89,8 +89,9 @@ def test_a_planted_needless_call_is_found(make_lab):
                      "Keepalived MASTER; Troupe BACKUP, MASTER"]
 
 
-@pytest.mark.parametrize("page, sentence", [*((each.page, each.sentence) for each in RULES), NOPREEMPT_AFTER_QUORUM],
-                         ids=[*(each.name for each in RULES), "nopreempt_after_quorum"])
+@pytest.mark.parametrize("page, sentence",
+                         [*((each.page, each.sentence) for each in RULES), NOPREEMPT_AFTER_QUORUM, FIRST_TO_JOIN],
+                         ids=[*(each.name for each in RULES), "nopreempt_after_quorum", "first_to_join"])
 def test_the_manual_names_the_accepted_difference(page, sentence):
     assert sentence in " ".join((SOURCE / page).read_text().split())
 

@@ -125,3 +125,15 @@ def may_have_other_holder_from_now_on(context):
     world = context.world
     return lacks_quorum(context.previous) and len(world.connected) > 1 and not all(
         service.preempt for service in world.services)
+
+
+# No rule can adjust this one, because it depends on which node joins first.
+FIRST_TO_JOIN = ("docs/reference/addresses.md",
+                 "When quorum returns, the first node that has joined may serve an address until a better one has.")
+
+
+def calls_of_first_to_join(context, keepalived, source, before):
+    """The other possible calls of Keepalived's master in the step that restores quorum, or None."""
+    if not lacks_quorum(context.previous) or lacks_quorum(context) or keepalived.before[source] != "MASTER":
+        return None
+    return calls_through(["BACKUP", "MASTER", keepalived.states[source]], source, before[source])

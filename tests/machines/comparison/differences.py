@@ -1,7 +1,7 @@
 """Compares what Troupe did after an event with what Keepalived did."""
 from typing import NamedTuple
 
-from .accepted import RULES
+from .accepted import RULES, calls_of_first_to_join
 from .scenario import Event
 from .vrrp import World
 
@@ -48,8 +48,12 @@ def compare(context, keepalived, troupe):
                 for source, state in troupe.states.items() if state != expected.states[source]]
     if not context.settled:
         lasting.append("Troupe has not settled: it lacks quorum, misjudges a node, or has an action in progress")
+
+    def is_expected(source, made):
+        return made in (expected.calls[source], calls_of_first_to_join(context, keepalived, source, troupe.before))
+
     # The calls at the start are not comparable: Keepalived boots, but Troupe gets new addresses in a running cluster.
     calls = [f"calls of {' '.join(source)}: Keepalived {text_of(keepalived.calls[source])}; Troupe {text_of(made)}"
              + (f"; expected of Troupe {text_of(expected.calls[source])}" if accepted else "")
-             for source, made in troupe.calls.items() if context.event and made != expected.calls[source]]
+             for source, made in troupe.calls.items() if context.event and not is_expected(source, made)]
     return Comparison(context.event, lasting, calls, accepted)
