@@ -22,8 +22,11 @@ def runner(request):
                                 if item.function is test_case)
 
 
+SLOW = (pytest.mark.slow, pytest.mark.timeout(3600))  # beside the cluster tests, they get a fraction of a processor
+
+
 @pytest.mark.parametrize("case", [
-    pytest.param(case, id=f"{case.file}: {case.name}", marks=pytest.mark.slow if case.slow else ()) for case in CASES])
+    pytest.param(case, id=f"{case.file}: {case.name}", marks=SLOW if case.slow else ()) for case in CASES])
 def test_case(runner, case):
     result = runner.result(case)
     if result.failure:
