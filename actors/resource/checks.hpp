@@ -59,7 +59,6 @@ public:
   [[nodiscard]] bool is_overdue() const;
   // Also brings forward the monitor that the answer waits for.
   stability prove_stability(instant now);
-  [[nodiscard]] bool told_healthy() const { return told_healthy_; }
   void told_unhealthy() { told_healthy_ = false; } // by a report that no monitor caused
   // The answer of that monitor; set when what is told changes.
   std::optional<verdict> answered(std::size_t monitor, const verdict& said, instant now);

@@ -159,17 +159,4 @@ TEST_CASE("the exit of a hung service is no sign that it served until then") {
   CHECK(b.last_served_until == last_sign);
 }
 
-TEST_CASE("a demotion dates a failure whose report it has overtaken") {
-  for (const bool is_logged : {false, true}) {
-    primary b(bearing({}));
-    b.monitor_ends(exit_of(8));
-    const auto last_sign = b.now;
-    b.monitor_ends(exit_of(7));
-    if (is_logged) b.runs(role::promoted, false);
-    REQUIRE(b.demotion_begins() == "run 21 demote");
-    b.ends(exit_of(0));
-    CHECK(b.last_served_until == (is_logged ? std::nullopt : std::optional(last_sign)));
-  }
-}
-
 } // namespace troupe::resource_hang_test

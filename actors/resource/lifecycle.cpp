@@ -19,7 +19,6 @@ void lifecycle::want(wanted now_wanted, instant now, effects& out) {
   bool other_session = now_wanted.session != wanted_.session;
   bool same = now_wanted == wanted_;
   bool asked_again = now_wanted.looked != wanted_.looked;
-  if (now_wanted.act && wanted_.watch && !wanted_.watch->healthy) served_until_.reset(); // the log has the failure
   wanted_ = std::move(now_wanted);
   if (same) return;
   if (other_session) {

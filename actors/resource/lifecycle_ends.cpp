@@ -212,12 +212,9 @@ void lifecycle::act_is_done(const act_job& j, act_end end, const verdict& v, eff
   bool withdrawn = end == act_end::not_run && v.exit_code == 0;
   if (!withdrawn) done.call = details_;
   if (end == act_end::ok) done.call.output.clear();
-  // A stop can overtake the report of a failed monitor, which is then dropped.
-  const bool had_failed = end == act_end::ok && !brings_up(j.action) && is_ailing_ && !checks_.told_healthy();
-  const auto failed_after = had_failed ? served_until_ : std::nullopt;
   // After a failed migration, the probe that follows may find that the guest has ended since its last monitor.
   if (!withdrawn && !(end == act_end::not_run && j.action == config::action::stop)) served_until_.reset();
-  out.push_back(tell{std::move(done), failed_after});
+  out.push_back(tell{std::move(done)});
 }
 
 void lifecycle::probe_is_done(finding found, std::int32_t exit_code, effects& out) {

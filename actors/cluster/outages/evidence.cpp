@@ -84,8 +84,7 @@ std::optional<onset> evidence::of_item(const command::report_item& item, const n
     because(cause_kind::found_stopped);
     return is_dated ? out : with_absence(s_, out, resource, node, true);
   }
-  if (done != nullptr && (done->end != command::act_end::ok || is_dated))
-    return because(cause_kind::resource_failed, done->note);
+  if (done != nullptr && done->end != command::act_end::ok) return because(cause_kind::resource_failed, done->note);
   if (const auto* m = std::get_if<command::monitored>(&item); m != nullptr && !m->healthy)
     return because(cause_kind::resource_failed, m->note);
   if (const auto* r = std::get_if<command::reloaded>(&item); r != nullptr && !r->ok)
