@@ -62,8 +62,7 @@ void lifecycle::note_alive(instant now) {
   if (!is_ailing_) served_until_ = now;
 }
 
-// Monitors begin anew when what they watch is another thing than before; that our own report has changed its health is
-// no such thing.
+// Monitors restart when the definition, the role or maintenance changes. A change of health does not restart them.
 void lifecycle::watch_again(instant now) {
   if (!wanted_.watch) return listens_ = {}, checks_.end();
   bool as_before = checks_.running() && checks_.definition() == wanted_.how->definition.get() &&
